@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from collectors.node import collected_items, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
@@ -29,8 +29,7 @@ AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
 _Asked = TypeVar("_Asked")
 
 
-@dataclass(frozen=True)
-class Progress:
+class Progress(NamedTuple):
     """How far a node is."""
 
     node: str
@@ -187,12 +186,7 @@ def _paths_of(receiver: NodeReceiver) -> list[str]:
 
 def _expected(window: Window, only: Collection[str] | None) -> dict[str, str]:
     """Return what a node should send: name -> command."""
-    names = {
-        item.file: item.command
-        for rows in collected_items.PHASES.values()
-        for item in rows
-        if not (window.quick and item.slow)
-    }
+    names = {name: item.command for name, item in collected_items.ITEMS.items() if not (window.quick and item.slow)}
     names["logs"] = "the logs of the node"
     names |= {f"{folder.name}/": folder.path for folder in collected_items.FOLDERS}
     return {name: command for name, command in names.items() if only is None or name in only}

@@ -7,7 +7,7 @@ archived), corosync.conf(5) nodelist, cluster.conf(5) of CMAN, ha.cf(5) `node`, 
 import ipaddress
 import re
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
@@ -17,8 +17,7 @@ from ha_report.errors import UserError
 LONGEST_BYTES = 64 << 20  # of a file that lists the nodes
 
 
-@dataclass(frozen=True)
-class Cluster:
+class Cluster(NamedTuple):
     """The nodes of a cluster, and the file that lists them."""
 
     members: tuple[str, ...]
@@ -91,12 +90,7 @@ def of_crm_node(text: str) -> list[str]:
 
 def of_cib(text: str) -> list[str]:
     """Return the cluster nodes of a CIB, without remote nodes."""
-    nodes = re.findall(r"<node\b([^>]*)>", text)
-    return [
-        found[1]
-        for attributes in nodes
-        if 'type="remote"' not in attributes and (found := re.search(r'\buname="([^"]+)"', attributes))
-    ]
+    return _values(text, "node", "uname", r'(?!.*type="remote")')
 
 
 def online_remote_nodes(text: str) -> list[str]:
@@ -105,15 +99,14 @@ def online_remote_nodes(text: str) -> list[str]:
     A remote node has the name of its resource, of the agent ocf:pacemaker:remote.  in_ccm is true, or since Pacemaker 2.1.7
     the time when the node joined, else false or 0 (lib/pengine/unpack.c).
     """
-    states = [tag for tag in re.findall(r"<node_state\b([^>]*)>", text) if 'remote_node="true"' in tag]
-    online = {
-        found[1]
-        for tag in states
-        if re.search(r'\bin_ccm="(?!false|0")', tag) and (found := re.search(r'\buname="([^"]+)"', tag))
-    }
-    primitives = [tag for tag in re.findall(r"<primitive\b([^>]*)>", text) if re.search(r'\btype="remote"', tag)]
-    names = [found[1] for tag in primitives if (found := re.search(r'\bid="([^"]+)"', tag))]
-    return [name for name in names if name in online]
+    online = _values(text, "node_state", "uname", r'(?=.*remote_node="true").*\bin_ccm="(?!false|0")')
+    return [name for name in _values(text, "primitive", "id", r'.*\btype="remote"') if name in online]
+
+
+def _values(text: str, element: str, attribute: str, condition: str) -> list[str]:
+    """Return an attribute of those elements whose attributes match the expression `condition`."""
+    tags = (tag for tag in re.findall(rf"<{element}\b([^>]*)>", text) if re.match(condition, tag, re.DOTALL))
+    return [found[1] for tag in tags if (found := re.search(rf'\b{attribute}="([^"]+)"', tag))]
 
 
 def of_corosync(text: str) -> list[str]:

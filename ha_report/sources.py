@@ -17,9 +17,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
 from collectors.archives.limits import Limits
+from collectors.archives.recognise import is_archive_file
 from ha_report.errors import UserError
 from ha_report.files.bundle import some_of
-from ha_report.files.compression import compression_of
 from ha_report.incident.model import InputFile
 from parsers.bundles import MemberChoice, files_of
 
@@ -31,7 +31,6 @@ MOST_NESTED = 100  # archives inside the sources that are unpacked
 DEEPEST_NESTED = 3  # of them, inside one another
 STDIN = "-"  # the source that is standard input
 BEYOND_LIMIT = "an archive that is not unpacked"
-_BLOCK = 512  # bytes of a tar's header
 _FIRST_PARTS = ("00", "01", "aa")  # how their names end
 
 
@@ -72,7 +71,7 @@ class Opener(NamedTuple):
         if source == STDIN or path.is_fifo():
             self.progress(f"Reading {given}")
             path = _kept(source, into.with_suffix(".piped"))
-        if path.is_dir() or not (parts or _is_archive(path)):
+        if path.is_dir() or not (parts or is_archive_file(path)):
             return Opened(given, path)
         self.progress(f"Unpacking {given}")
         return self._archive(given, parts or path, into)
@@ -155,7 +154,7 @@ def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | Parts]]:
             yield file.name, parts
             continue
         with suppress(OSError):  # it is named when it is read
-            if _is_archive(file.path):
+            if is_archive_file(file.path):
                 yield file.name, file.path
 
 
@@ -188,7 +187,7 @@ def needs_scratch(source: str) -> bool:
     """Return whether a source can only be read where a disk can be written to."""
     path = Path(source)
     try:
-        return source == STDIN or path.is_fifo() or (path.is_file() and _is_archive(path))
+        return source == STDIN or path.is_fifo() or (path.is_file() and is_archive_file(path))
     except OSError:
         return False  # it cannot be read, which is said of it later
 
@@ -210,16 +209,6 @@ def _piped(source: str) -> BinaryIO:
     else:
         descriptor = os.dup(sys.stdin.fileno())
     return os.fdopen(descriptor, "rb")
-
-
-def _is_archive(path: Path) -> bool:
-    with path.open("rb") as file:
-        head = file.read(_BLOCK)
-        if compression_of(head) is None and b"\0" not in head:  # the headers of tar and zip have zeros, text has none
-            return False
-        from collectors.archives.unpack import HEAD_BYTES, is_archive  # noqa: PLC0415
-
-        return is_archive(head + file.read(HEAD_BYTES - len(head)))
 
 
 def _words(problem: OSError) -> str:

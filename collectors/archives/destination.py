@@ -3,19 +3,18 @@
 Nothing half-written stays behind, and -Z replaces only what ha-report made.
 """
 
-import contextlib
 import os
 import shutil
 import tarfile
 import tempfile
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files import bundle
+from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.destination import exchange, refuse_links
-from ha_report.files.zstandard import zstd
 
 REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
@@ -38,8 +37,7 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
     refuse_links(dest, archive)
     if dest.exists() and not dest.is_dir():
         raise DestinationInTheWay(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
-    found = strangers(dest)
-    if found:
+    if found := strangers(dest):
         raise DestinationInTheWay(
             f"{dest} contains files that ha-report did not create ({found}), so it is not replaced, not even by -Z/--force.\n"
             "Choose another name for the bundle."
@@ -57,34 +55,20 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
 
 def strangers(dest: Path) -> str | None:
     """Return the name of a file in `dest` that does not belong to a bundle, None if there is none."""
-    if not dest.is_dir():
-        return None
-    names = {entry.name for entry in dest.iterdir()}
-    if not names:
-        return None
+    names = {entry.name for entry in dest.iterdir()} if dest.is_dir() else set()
     if not bundle.is_bundle(dest):
-        return min(names)
+        return min(names, default=None)
     nodes = {node.name for node in bundle.load(dest).nodes}
     return min(names - nodes - {bundle.MANIFEST, bundle.DESCRIPTION, bundle.DIFFERENCES, *REPORT}, default=None)
 
 
 def is_ours(archive: Path, name: str) -> bool:
     """Return whether `archive` is that of a bundle called `name`, by its first member."""
-    with contextlib.suppress(OSError, tarfile.TarError, EOFError, zstd.ZstdError):
-        with _reading(archive) as tar:
+    with suppress(*DAMAGE, tarfile.TarError):
+        with opened(archive, whole=False) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
             first = tar.next()
         return first is not None and first.name == f"{name}/{bundle.MANIFEST}"
     return False
-
-
-@contextmanager
-def _reading(archive: Path) -> Iterator[tarfile.TarFile]:
-    if archive.suffix == ".zst":
-        with zstd.ZstdFile(archive) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
-            yield tar
-    else:
-        with tarfile.open(archive) as tar:
-            yield tar
 
 
 @contextmanager
@@ -114,8 +98,8 @@ def settle(folder: Path, dest: Path) -> None:
         raise cannot_write(dest, error) from error
 
 
-def copy_linked(source: Path, folder: Path, leave: Collection[str]) -> None:
-    """Fill `folder` with the files of `source` but those named in `leave`, by links where the disk has them."""
+def copy_bundle(source: Path, folder: Path, leave: Collection[str]) -> None:
+    """Fill `folder` with the files of `source` but those named in `leave`."""
     for here, _, files in os.walk(source):
         inside = Path(here).relative_to(source)
         (folder / inside).mkdir(mode=0o700, exist_ok=True)

@@ -1,10 +1,9 @@
 """How much an archive may unpack to, before it is taken for a decompression bomb."""
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 
-@dataclass(frozen=True)
-class Limits:
+class Limits(NamedTuple):
     """Limits for unpacking an archive.  Real ones stay far below, decompression bombs go far above."""
 
     total_bytes: int = 20 << 30
@@ -12,6 +11,9 @@ class Limits:
     ratio_from_bytes: int = 256 << 20  # below it any ratio will do, as small archives of empty logs go far
     members: int = 200_000
     depth: int = 100  # folders inside each other
+
+
+LIMITS = Limits()
 
 
 def limits_of(gigabytes: int) -> Limits:

@@ -3,30 +3,54 @@
 The files of the nodes are packed while the report is made, which is added at the end.
 """
 
+import bz2
+import gzip
+import lzma
 import tarfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from functools import partial
 from pathlib import Path
 from queue import SimpleQueue
 from threading import Event
+from typing import Any, BinaryIO, cast
 
 from collectors.archives.destination import REPORT, cannot_write
 from ha_report.errors import UserError
 from ha_report.files import bundle
-from ha_report.files.destination import drafted
+from ha_report.files.destination import drafted, new_private
 from ha_report.files.zstandard import zstd
 
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
+_BY_SUFFIX = {".gz": "gzip", ".bz2": "bzip2", ".xz": "xz", ".zst": "zstd"}
+_WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
+    "gzip": lambda file: gzip.GzipFile("", "wb", 6, file, mtime=0),  # the same whenever it is done
+    "bzip2": partial(bz2.BZ2File, mode="wb"),
+    "xz": partial(lzma.LZMAFile, mode="wb", preset=XZ_PRESET),
+    "zstd": partial(zstd.ZstdFile, mode="wb"),
+    None: nullcontext,
+}
+
+
+def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManager[BinaryIO]:
+    """Return what writes into `file` with that compression, or with none; `file` stays open."""
+    return cast("AbstractContextManager[BinaryIO]", _WRITERS[compression](file))
 
 
 def pack(dest: Path, archive: Path) -> None:
     """Write the archive of the bundle `dest`, the manifest first; an incomplete one is removed."""
     try:
-        with drafted(archive) as file, _writing(file, archive.suffix) as tar:
-            _add(tar, dest, dest.name, [entry.name for entry in dest.iterdir()])
+        with _writing(drafted(archive), _BY_SUFFIX.get(archive.suffix)) as tar:
+            _add(tar, dest.iterdir(), f"{dest.name}/")
     except OSError as error:
         raise cannot_write(archive, error) from error
+
+
+def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
+    """Write a new archive of the files in `folder`."""
+    with _writing(new_private(archive), compression) as tar:
+        _add(tar, folder.iterdir(), "")
 
 
 class Packing:
@@ -63,15 +87,14 @@ class Packing:
         self._pool.shutdown()
 
     def _pack(self, folder: Path) -> None:
+        above = f"{self._dest.name}/"
         try:
-            with suppress(_Dropped), drafted(self._archive) as file, _writing(file, self._archive.suffix) as tar:
-                names = {entry.name for entry in folder.iterdir()} - {*REPORT}
-                _add(tar, folder, self._dest.name, names, self._dropped)
+            with suppress(_Dropped), _writing(drafted(self._archive), _BY_SUFFIX[self._archive.suffix]) as tar:
+                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT], above, self._dropped)
                 self._was_read.set()
                 if not self._follows.get():
                     raise _Dropped
-                names = {name for name in REPORT if (self._dest / name).exists()}
-                _add(tar, self._dest, self._dest.name, names, self._dropped)
+                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT], above, self._dropped)
         finally:
             self._was_read.set()
 
@@ -80,46 +103,21 @@ class _Dropped(Exception):
     """`drop` was called."""
 
 
-def _add(tar: tarfile.TarFile, folder: Path, as_name: str, names: Iterable[str], dropped: Event | None = None) -> None:
-    """Add the files of a folder, the manifest first."""
+def _add(tar: tarfile.TarFile, paths: Iterable[Path], above: str, dropped: Event | None = None) -> None:
+    """Add files and folders without their owners, the manifest first; `above` stands before their names."""
 
     def passed(member: tarfile.TarInfo) -> tarfile.TarInfo:
         if dropped is not None and dropped.is_set():
             raise _Dropped
-        return _nobodys(member)
+        member.uid = member.gid = 0
+        member.uname = member.gname = ""
+        return member
 
-    for name in sorted(names, key=lambda entry: (entry != bundle.MANIFEST, entry)):
-        tar.add(folder / name, f"{as_name}/{name}", filter=passed)
-
-
-def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
-    """Write a new archive of the files in `folder`."""
-    ending = {"gzip": ".gz", "xz": ".xz", "zstd": ".zst", "bzip2": ".bz2", None: ""}[compression]
-    with archive.open("xb") as file, _writing(file, ending) as tar:
-        for entry in sorted(folder.iterdir()):
-            tar.add(entry, entry.name, filter=_nobodys)
-    archive.chmod(0o600)
-
-
-def _nobodys(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    """Remove the owner."""
-    member.uid = member.gid = 0
-    member.uname = member.gname = ""
-    return member
+    for path in sorted(paths, key=lambda path: (path.name != bundle.MANIFEST, path.name)):
+        tar.add(path, above + path.name, filter=passed)
 
 
 @contextmanager
-def _writing(file: object, suffix: str) -> Iterator[tarfile.TarFile]:
-    options = {"fileobj": file}
-    if suffix == ".zst":
-        with zstd.ZstdFile(file, "wb") as packed, tarfile.open(fileobj=packed, mode="w|") as tar:  # type: ignore[call-overload]
-            yield tar
-    elif suffix in ("", ".tar", ".bz2"):
-        with tarfile.open(mode="w:bz2" if suffix == ".bz2" else "w", **options) as tar:  # type: ignore[call-overload]
-            yield tar
-    elif suffix == ".gz":
-        with tarfile.open(mode="w:gz", compresslevel=6, **options) as tar:  # type: ignore[call-overload]
-            yield tar
-    else:
-        with tarfile.open(mode="w:xz", preset=XZ_PRESET, **options) as tar:  # type: ignore[call-overload]
-            yield tar
+def _writing(new: AbstractContextManager[BinaryIO], compression: str | None) -> Iterator[tarfile.TarFile]:
+    with new as file, compressing(file, compression) as packed, tarfile.open(fileobj=packed, mode="w") as tar:
+        yield tar

@@ -6,8 +6,6 @@ from collectors.archives.limits import Limits
 from ha_report.files.compression import DAMAGE, Contents, decompressed
 
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
-
-
 CUT_OFF = "the archive has no end marker, so it is truncated"
 
 

@@ -9,8 +9,7 @@ import shutil
 from pathlib import Path
 from typing import NamedTuple
 
-from collectors.archives.tar_archive import BLOCK
-from collectors.archives.unpack import HEAD_BYTES, is_archive
+from collectors.archives.recognise import BLOCK, HEAD_BYTES, is_archive
 from ha_report.files.compression import compression_of
 from ha_report.files.safe_regex import when_used
 

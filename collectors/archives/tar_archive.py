@@ -12,6 +12,7 @@ import tarfile
 import zlib
 from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
+from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacking
 from collectors.archives.source import CUT_OFF, HEADER_BYTES, Source, Stop
 from ha_report.files.safe_regex import when_used
@@ -26,7 +27,6 @@ CHUNK_BYTES = 1 << 20
 BEHIND_BYTES = 1 << 16  # that are looked at behind the end mark: tar fills up to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
 HEADER_DEFECTS = (ValueError, LookupError, OverflowError, RecursionError)
-BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
 _READ_BYTES = 1 << 16
 _LONGEST_EXTENSION = 1 << 13  # bytes of a long name or of pax records, up to which they are looked at
 _WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)

@@ -2,42 +2,19 @@
 
 import contextlib
 import errno
-import io
-import tarfile
 from collections.abc import Callable
 from pathlib import Path
-from typing import BinaryIO, cast
+from typing import BinaryIO
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import LIMITS, Limits
+from collectors.archives.recognise import BLOCK, is_zip
 from collectors.archives.safe_members import Unpacked
 from collectors.archives.source import Source
-from collectors.archives.tar_archive import BLOCK, TarUnpacking
-from collectors.archives.zip_archive import ZipSource, ZipUnpacking, is_zip
+from collectors.archives.tar_archive import TarUnpacking
+from collectors.archives.zip_archive import ZipSource, ZipUnpacking
 from ha_report.errors import UserError
-from ha_report.files.compression import DAMAGE, decompressed
 
-HEAD_BYTES = 1 << 20  # is_archive can decide on these: bzip2 gives nothing before its first block, up to 900 kB
-LIMITS = Limits()
 NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
-
-
-def is_archive(head: bytes) -> bool:
-    """Return whether a file that begins with `head` is a tar archive, compressed or not, or a zip archive.
-
-    A compressed log is none.  `head` is HEAD_BYTES long, or the whole file.
-    """
-    if is_zip(head):
-        return True
-    stream = decompressed(cast("BinaryIO", io.BytesIO(head)))
-    block = b""
-    with contextlib.suppress(*DAMAGE):
-        while len(block) < BLOCK and (more := stream.read1(BLOCK - len(block))):
-            block += more
-    try:
-        tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")  # proves the header's checksum
-    except tarfile.TarError:
-        return False
-    return True
 
 
 def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str], bool] | None = None) -> Unpacked:

@@ -25,14 +25,8 @@ _ZIP64_END_BYTES = 76  # of the record for more than 65,535 members and its loca
 _CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
-_OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
 # What zipfile raises for damaged members, and for kinds of compression that it does not know.
 _DEFECTS = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError, LookupError)
-
-
-def is_zip(head: bytes) -> bool:
-    """Return whether a file that begins with `head` is a zip archive, and not a document of an office program."""
-    return head.startswith(b"PK\x03\x04") and not head[30:].startswith(_OFFICE)
 
 
 class ZipSource(Source):

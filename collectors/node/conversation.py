@@ -53,7 +53,7 @@ class Conversation:
         return harmless(problem or ssh.meaning(errors, status, self.node or "", self.access if self.node else None))
 
     def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
-        session = ssh.start(self.access, self.node, is_slow=is_slow) if self.node else ssh.start_here(self.access)
+        session = ssh.start(self.access, self.node, is_slow=is_slow)
         self.note_session(session)
         session.feed(program)
         problem = self._listen(session)

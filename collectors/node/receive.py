@@ -16,7 +16,7 @@ from ha_report.files.bundle import ItemRecord, NodeRecord
 ERROR_CHARACTERS = 2000  # of standard error that the manifest keeps
 LOST = "the connection was lost before it was sent"
 STATUS_WORDS = (bundle.TIMED_OUT, bundle.TRUNCATED, bundle.SKIPPED)  # node.sh sends these in place of an exit status
-COMMANDS = {item.file: item.command for rows in collected_items.PHASES.values() for item in rows}
+COMMANDS = {item.file: item.command for item in collected_items.ITEMS.values()}
 # Always collected: it names passwords that may also be in other files.
 TELLS_SECRETS = "cib.xml"
 LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item

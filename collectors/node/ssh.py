@@ -13,7 +13,7 @@ import tempfile
 import threading
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import IO
+from typing import IO, cast
 
 from ha_report.errors import UserError
 from ha_report.files.destination import NoScratch
@@ -72,12 +72,8 @@ class Session:
             env={**os.environ, **environment},
             start_new_session=True,  # Ctrl-C is ours to pass on, after what came is safe
         )
-
-    @property
-    def output(self) -> int:
-        """The descriptor to read from."""
-        assert self.process.stdout  # noqa: S101 - a pipe was asked for
-        return self.process.stdout.fileno()
+        self._input, self._output = cast("IO[bytes]", self.process.stdin), cast("IO[bytes]", self.process.stdout)
+        self.output = self._output.fileno()  # to read from
 
     def feed(self, program: str) -> None:
         """Send the program.  Standard input stays open: its end tells the node that we are gone.
@@ -85,8 +81,7 @@ class Session:
         A thread writes it, as it is larger than a pipe, and a node may never read.
         """
         with contextlib.suppress(ValueError):  # it was stopped
-            assert self.process.stdin  # noqa: S101 - a pipe was asked for
-            pipe = os.dup(self.process.stdin.fileno())
+            pipe = os.dup(self._input.fileno())
             text = program.encode(errors="surrogateescape")
             threading.Thread(target=_write, args=(pipe, text), daemon=True).start()
 
@@ -105,8 +100,7 @@ class Session:
             self.process.terminate()
         except PermissionError:
             with contextlib.suppress(OSError, ValueError):
-                assert self.process.stdin  # noqa: S101 - a pipe was asked for
-                self.process.stdin.close()
+                self._input.close()
 
     def end(self, grace_s: float = 0.0) -> tuple[int, str]:
         """Return the exit status and the standard error, once the session has ended.
@@ -114,8 +108,7 @@ class Session:
         After `grace_s` it is ended: the program on the node ends itself when its input does.
         """
         with contextlib.suppress(BrokenPipeError):
-            assert self.process.stdin  # noqa: S101 - a pipe was asked for
-            self.process.stdin.close()
+            self._input.close()
         try:
             status = self.process.wait(grace_s)
         except subprocess.TimeoutExpired:
@@ -126,8 +119,7 @@ class Session:
                 with contextlib.suppress(PermissionError):
                     self.process.kill()
                 status = self.process.wait()
-        assert self.process.stdout  # noqa: S101 - a pipe was asked for
-        self.process.stdout.close()
+        self._output.close()
         self.error_output.seek(0)
         with self.error_output as file:
             return status, WAITS.sub("", file.read(1_000_000).decode("utf-8", "replace"))
@@ -147,36 +139,25 @@ def check_name(node: str) -> str:
     return node
 
 
-def start(access: Access, node: str, *, is_slow: bool = False) -> Session:
-    """Return the session with a remote node, which may be known to be slow; raises UserError if there is no ssh here."""
-    argv = remote(access, check_name(node), is_slow=is_slow)
-    error_output = _room_for_words()
+def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session:
+    """Return a session with a node, which may be known to be slow, or on this machine; raises UserError."""
+    if node:
+        argv, remedy = (
+            remote(access, check_name(node), is_slow=is_slow),
+            "Install ssh, or name yours with --ssh-command.",
+        )
+    else:
+        become_root = ["sudo", "-n", "--"] if access.sudo and os.geteuid() else []
+        argv, remedy = [*become_root, *SHELL.split()], "Run ha-report as root, without --sudo."
     try:
-        return Session(argv, access.environment, error_output)
-    except OSError as error:
-        error_output.close()
-        raise UserError(
-            f"{argv[0]} could not be run: {error.strerror}.\nInstall ssh, or name yours with --ssh-command."
-        ) from error
-
-
-def start_here(access: Access) -> Session:
-    """Return a session on this machine."""
-    become_root = ["sudo", "-n", "--"] if access.sudo and os.geteuid() else []
-    error_output = _room_for_words()
-    try:
-        return Session([*become_root, *SHELL.split()], {}, error_output)
-    except OSError as error:
-        error_output.close()
-        raise UserError(f"sudo could not be run: {error.strerror}.\nRun ha-report as root, without --sudo.") from error
-
-
-def _room_for_words() -> IO[bytes]:
-    """Return a temporary file for standard error; raises NoScratch if there is no room."""
-    try:
-        return tempfile.TemporaryFile()
+        error_output = tempfile.TemporaryFile()  # noqa: SIM115 - closed at the end of the session
     except OSError as error:
         raise NoScratch(error) from error
+    try:
+        return Session(argv, access.environment if node else {}, error_output)
+    except OSError as error:
+        error_output.close()
+        raise UserError(f"{argv[0]} could not be run: {error.strerror}.\n{remedy}") from error
 
 
 def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:

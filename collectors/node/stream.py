@@ -13,9 +13,8 @@ import tarfile
 import time
 import zlib
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from functools import partial
-from typing import IO, Any, Protocol, cast
+from contextlib import contextmanager
+from typing import IO, Any, NamedTuple, cast
 
 from ha_report.files.safe_regex import when_used
 from ha_report.files.zstandard import zstd
@@ -59,8 +58,7 @@ class TooMuch(Exception):
     """The node sent more than the limits allow."""
 
 
-@dataclass(frozen=True)
-class Limits:
+class Limits(NamedTuple):
     """What one node may send."""
 
     plain_bytes: int = 4 << 30  # after decompression
@@ -72,49 +70,29 @@ class Limits:
 LIMITS = Limits()
 
 
-class _Decoder(Protocol):
-    """One compressed frame, as the standard library's decompressors read it."""
-
-    @property
-    def eof(self) -> bool: ...
-    @property
-    def unused_data(self) -> bytes: ...
-    @property
-    def needs_input(self) -> bool: ...
-    def decompress(self, data: bytes, max_length: int, /) -> bytes: ...
-
-
 class _Gzip:
     """A gzip member, with the interface of the other decompressors."""
+
+    eof, unused_data, needs_input = False, b"", True
 
     def __init__(self) -> None:
         self.stream = zlib.decompressobj(31)
 
-    @property
-    def eof(self) -> bool:
-        return self.stream.eof
-
-    @property
-    def unused_data(self) -> bytes:
-        return self.stream.unused_data
-
-    @property
-    def needs_input(self) -> bool:
-        return not self.stream.unconsumed_tail
-
     def decompress(self, data: bytes, max_length: int) -> bytes:
-        return self.stream.decompress(self.stream.unconsumed_tail + data, max_length)
+        plain = self.stream.decompress(self.stream.unconsumed_tail + data, max_length)
+        self.eof, self.unused_data = self.stream.eof, self.stream.unused_data
+        self.needs_input = not self.stream.unconsumed_tail
+        return plain
 
 
-DECODERS: dict[str, Callable[[], _Decoder]] = {
+DECODERS: dict[str, Callable[[], _Gzip | lzma.LZMADecompressor | zstd.ZstdDecompressor]] = {
     "zstd": zstd.ZstdDecompressor,
     "xz": lzma.LZMADecompressor,
     "gzip": _Gzip,
 }
 
 
-@dataclass(frozen=True)
-class Greeting:
+class Greeting(NamedTuple):
     """The first line of a stream."""
 
     compressor: str
@@ -123,8 +101,7 @@ class Greeting:
     user_id: int | None  # of who reads there; 0 is root
 
 
-@dataclass(frozen=True)
-class Arrival:
+class Arrival(NamedTuple):
     """A member of the stream: a file or a piece of one, status lines, or the standard error of a command."""
 
     kind: str  # one of KINDS
@@ -173,7 +150,7 @@ class Wire:
         return data
 
 
-class Frames(io.RawIOBase):
+class Frames:
     """The tar inside the compressed frames."""
 
     def __init__(self, wire: Wire, compressor: str, begun: bytes, patience_s: float) -> None:
@@ -182,25 +159,19 @@ class Frames(io.RawIOBase):
         self.make = DECODERS.get(compressor)
         self.decoder = self.make() if self.make else None
         self.waiting = begun  # received, not yet decompressed
-        self.plain = b""
+        self.plain = io.BytesIO()  # decompressed, not yet read
         self.position = 0  # in the tar
         self.header_limit = HEADER_BYTES  # a header must end before this position
 
-    def readable(self) -> bool:
-        """Return True, as io requires."""
-        return True
-
     def read(self, size: int = -1) -> bytes:
         """Return up to `size` bytes without waiting for more than the first; b"" at the end."""
-        while not self.plain:
-            data = self.waiting
+        while not (given := self.plain.read(size)) and size:
+            data, self.waiting = self.waiting, b""
             if not data and (self.decoder is None or self.decoder.needs_input):
                 data = self.wire.read(self.patience_s)
                 if not data:
                     break
-            self.waiting = b""
-            self.plain = self._decompressed(data)
-        given, self.plain = (self.plain, b"") if size < 0 else (self.plain[:size], self.plain[size:])
+            self.plain = io.BytesIO(self._decompressed(data))
         self.position += len(given)
         if self.position > self.wire.limits.plain_bytes:
             raise TooMuch(f"it sent more than {self.wire.limits.plain_bytes >> 20} MB, see --node-limit")
@@ -236,33 +207,23 @@ def greeting(wire: Wire, patience_s: float) -> tuple[Greeting, bytes]:
 
 
 def arrivals(frames: Frames) -> Iterator[Arrival]:
-    """Yield the files of the stream.  Read each before asking for the next."""
-    try:
-        yield from _members(frames)
-    except DAMAGE as error:
-        raise Garbled(str(error)) from error
-
-
-def _members(frames: Frames) -> Iterator[Arrival]:
-    """Yield the ordinary files of the tar that have plain names."""
-    count = 0
-    with tarfile.open(fileobj=frames, mode="r|", ignore_zeros=True) as tar:
-        while member := tar.next():
+    """Yield the ordinary files of the stream that have plain names.  Read each before asking for the next."""
+    with _damage_as_garbled(), tarfile.open(fileobj=cast("IO[bytes]", frames), mode="r|", ignore_zeros=True) as tar:
+        for count, member in enumerate(iter(tar.next, None), start=1):
             cast("Any", tar).members.clear()  # tarfile keeps all: much memory for many small ones
             frames.header_limit = tar.offset + HEADER_BYTES
-            count += 1
             if count > frames.wire.limits.members:
                 raise TooMuch(f"it sent more than {frames.wire.limits.members} files")
             kind, _, name = member.name.partition("/")
             content = tar.extractfile(member) if member.isreg() and not member.issparse() else None
             if content is not None and kind in KINDS and is_plain(name):
-                yield Arrival(kind, name, partial(_read, content), member.mtime)
+                yield Arrival(kind, name, _damage_as_garbled()(content.read), member.mtime)
 
 
-def _read(content: IO[bytes], size: int) -> bytes:
-    """Return the next bytes of a file of the tar; raises Garbled if the stream ends or is damaged inside it."""
+@contextmanager
+def _damage_as_garbled() -> Iterator[None]:
     try:
-        return content.read(size)
+        yield
     except DAMAGE as error:
         raise Garbled(str(error)) from error
 

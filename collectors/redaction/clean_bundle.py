@@ -3,15 +3,19 @@
 import json
 import os
 import tempfile
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
+from itertools import chain
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import Any
 
 from collectors.archives import destination, pack
-from collectors.archives.limits import Limits
-from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
+from collectors.archives.limits import LIMITS, Limits
+from collectors.archives.recognise import is_archive_file
+from collectors.archives.safe_members import Unpacked
+from collectors.archives.unpack import unpack
 from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
@@ -26,7 +30,6 @@ HEAD = 16  # bytes that tell what a file is packed by
 UNREADABLE = "it could not be read"
 DEEPEST = 2  # archives inside one another
 CLOSED = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm: nothing here looks into them
-Read = Callable[[int], bytes]
 
 
 @dataclass
@@ -36,7 +39,7 @@ class Cleaning:
     redactor: Redactor
     pseudonyms: Pseudonyms | None
     scratch: Path
-    limits: Limits = field(default_factory=Limits)
+    limits: Limits = LIMITS
     redacted: dict[str, Counter[str]] = field(default_factory=dict)  # file -> name -> how often
     left_out: dict[str, str] = field(default_factory=dict)  # file -> why
     ours: bool = False  # whether ha-report made it: then its manifest is updated
@@ -50,24 +53,20 @@ class Cleaning:
         A record of what was masked comes with them.
         """
         self.ours = bundle.is_bundle(source)
-        if self.ours and self.pseudonyms:
+        if self.ours:
             self.learn_names(source / bundle.MANIFEST, bundle.MANIFEST)
         self.learn(source, "", 0)
         self.write(source, into, "")
         if self.ours:
             self.write_manifest(source, into)
-        record = {"schema": SCHEMA, "redacted": self._rows(), "left_out": self._shown(self.left_out)}
-        write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
-
-    def _rows(self) -> list[dict[str, Any]]:
-        return [
+        redacted = [
             {"file": self.renamed(file), "name": name, "count": count}
             for file, counts in sorted(self.redacted.items())
             for name, count in sorted(counts.items())
         ]
-
-    def _shown(self, reasons: dict[str, str]) -> dict[str, str]:
-        return {self.renamed(file): self.renamed(why) for file, why in sorted(reasons.items())}
+        left_out = {self.renamed(file): self.renamed(why) for file, why in sorted(self.left_out.items())}
+        record = {"schema": SCHEMA, "redacted": redacted, "left_out": left_out}
+        write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
 
     @property
     def not_copied(self) -> tuple[str, ...]:
@@ -104,58 +103,47 @@ class Cleaning:
             file = above + name
             if path.is_symlink() or (not above and name in self.not_copied):
                 continue
-            try:
-                archive = _is_archive(path)
-            except OSError as error:
-                self.lose(path, file, error)
-                continue
+            archive = False
+            with self.reading(path, file):
+                archive = not _head(path).startswith(CLOSED) and is_archive_file(path)
             if archive:
                 self.learn_archive(path, file, depth)
-            else:
-                self.learn_file(path, file)
+            elif path not in self._lost:
+                self.learn_names(path, file)
+                self.learn_secrets(path, file)
 
-    def learn_file(self, path: Path, file: str) -> None:
-        """Read a file that is no archive."""
-        if self.pseudonyms:
-            self.learn_names(path, file)
-        counts: Counter[str] = Counter()
+    @contextmanager
+    def reading(self, path: Path, file: str) -> Iterator[None]:
+        """Leave out a file that the disk fails to read, as its secrets are unknown; a damaged one is read up to the damage."""
         try:
-            with opened(path) as plain:
-                for _ in self.redactor.mask_found(file, plain.read, counts):
-                    pass
+            yield
         except DAMAGE as error:
-            self.lose_unless_damaged(path, file, error)
-            return
-        if not counts:
-            self._quiet.add(path)
-
-    def lose_unless_damaged(self, path: Path, file: str, error: Exception) -> None:
-        """Leave out a file that the disk fails to read; a damaged one was read up to the damage."""
-        if isinstance(error, OSError) and error.errno:
-            self.lose(path, file, error)
+            if isinstance(error, OSError) and error.errno:
+                self.left_out[file] = unreadable(error)
+                self._lost.add(path)
 
     @property
     def unread(self) -> bool:
         """Whether the disk failed to read any file."""
         return any(why.startswith(UNREADABLE) for why in self.left_out.values())
 
-    def lose(self, path: Path, file: str, error: OSError) -> None:
-        """Leave out a file that could not be read, as its secrets are unknown."""
-        self.left_out[file] = unreadable(error)
-        self._lost.add(path)
+    def learn_secrets(self, path: Path, file: str) -> None:
+        """Read a file that is no archive for secrets."""
+        counts: Counter[str] = Counter()
+        with self.reading(path, file), opened(path) as plain:
+            deque(self.redactor.mask_found(file, plain.read, counts), maxlen=0)
+            if not counts:
+                self._quiet.add(path)
 
     def learn_names(self, path: Path, file: str) -> None:
-        """Read a file for hosts, users and networks."""
-        assert self.pseudonyms  # noqa: S101 - the caller looked
-        try:
-            with opened(path) as plain:
+        """Read a file for hosts, users and networks, if they get pseudonyms."""
+        if self.pseudonyms:
+            with self.reading(path, file), opened(path) as plain:
                 text = plain.read(LOOKED_AT)
                 self.pseudonyms.learn(file, text)
                 while text:
                     self.pseudonyms.learn_anywhere(text)
                     text = plain.read(BLOCK)
-        except DAMAGE as error:
-            self.lose_unless_damaged(path, file, error)
 
     def learn_archive(self, path: Path, file: str, depth: int) -> None:
         """Unpack an archive that is in the bundle, and search its files."""
@@ -164,17 +152,18 @@ class Cleaning:
             self._lost.add(path)
             return
         into = Path(tempfile.mkdtemp(dir=self.scratch))
-        try:
+        with self.reading(path, file):
             done = unpack(path, into, self.limits)
-        except OSError as error:
-            self.lose(path, file, error)
-            return
-        self._nested[path] = into
+            self._nested[path] = into
+        if path in self._nested:
+            self.note_losses(done, file, f"{file}/")
+            self.learn(into, f"{file}/", depth + 1)
+
+    def note_losses(self, done: Unpacked, archive: str, above: str) -> None:
+        """Note what could not be taken of an archive; `above` stands before the names of its members."""
+        self.left_out |= {above + refusal.name: refusal.why for refusal in done.refused}
         if done.damage:
-            self.left_out[file] = f"a part: {done.damage}"
-        for refusal in done.refused:
-            self.left_out[f"{file}/{refusal.name}"] = refusal.why
-        self.learn(into, f"{file}/", depth + 1)
+            self.left_out[archive] = f"a part: {done.damage}"
 
     def write(self, source: Path, into: Path, above: str) -> None:
         """Write all files below `source` again."""
@@ -197,11 +186,9 @@ class Cleaning:
 
     def renamed(self, name: str) -> str:
         """Return the name for a file or a folder, with pseudonyms for the hosts in it."""
-        return (
-            self.pseudonyms.replaced(name.encode("utf-8", "surrogateescape")).decode("utf-8", "replace")
-            if self.pseudonyms
-            else name
-        )
+        if self.pseudonyms is None:
+            return name
+        return self.pseudonyms.replaced(name.encode("utf-8", "surrogateescape")).decode("utf-8", "replace")
 
     def link(self, path: Path, source: Path, target: Path, file: str) -> None:
         """Make a link again, if it stays inside the bundle."""
@@ -224,38 +211,26 @@ class Cleaning:
     def copy(self, path: Path, target: Path, file: str) -> None:
         """Write a file without its secrets, compressed as before; a damaged one up to the damage."""
         counts: Counter[str] = Counter()
-        with _opened(path) as raw:
-            read, mtime = _marking_read_errors(raw.read), os.fstat(raw.fileno()).st_mtime
-            head = read(HEAD)
-            raw.seek(0)
-            if head.startswith(CLOSED):
-                raise Unreadable("an archive in an unsupported format")
-            if compression_of(head) is None:
-                compressed_files.write(target, self._cleaned(read, path, file, counts), mtime)
-            else:
-                self._copy_packed(read, mtime, target, file, counts)
+        renamed = self.pseudonyms.replaced if self.pseudonyms else None
+        blocks = _blocks(path)
+        head = next(blocks, b"")
+        if head.startswith(CLOSED):
+            raise Unreadable("an archive in an unsupported format")
+        read, mtime = reader(chain([head], blocks)), path.stat().st_mtime
+        if compression_of(head):
+            with closing(BlockStore(self.scratch)) as store:
+                received = compressed_files.receive(self.redactor, store, file, read, mtime)
+                compressed_files.write_masked(self.redactor, received, target, renamed)
+            counts = received.redacted
+            if received.problem:
+                self.left_out[file] = f"a part: {received.problem}"
+        else:
+            if path not in self._quiet:
+                read = reader(self.redactor.mask_found(file, read, counts))
+            masked = self.redactor.mask_known(read, counts, by_line=renamed is not None)
+            compressed_files.write(target, map(renamed, masked) if renamed else masked, mtime)
         if counts:
             self.redacted[file] = counts
-
-    def _copy_packed(self, read: Read, mtime: float, target: Path, file: str, counts: Counter[str]) -> None:
-        store = BlockStore(self.scratch)
-        received = compressed_files.receive(self.redactor, store, file, read, mtime)
-        counts.update(received.redacted)
-        compressed_files.write_masked(
-            self.redactor, received, target, self.pseudonyms.replaced if self.pseudonyms else None
-        )
-        counts.clear()
-        counts.update(received.redacted)
-        store.close()
-        if received.problem:
-            self.left_out[file] = f"a part: {received.problem}"
-
-    def _cleaned(self, read: Read, path: Path, file: str, counts: Counter[str]) -> Iterator[bytes]:
-        blocks: Iterator[bytes] = iter(lambda: read(BLOCK), b"")
-        if path not in self._quiet:
-            blocks = self.redactor.mask_found(file, reader(blocks), counts)
-        blocks = self.redactor.mask_known(reader(blocks), counts, by_line=bool(self.pseudonyms))
-        return map(self.pseudonyms.replaced, blocks) if self.pseudonyms else blocks
 
 
 class Unreadable(Exception):  # no error: the file is left out, and named
@@ -267,23 +242,13 @@ def unreadable(error: OSError) -> str:
     return f"{UNREADABLE}: {error.strerror or error}"
 
 
-def _opened(path: Path) -> BinaryIO:
+def _blocks(path: Path) -> Iterator[bytes]:
+    """Yield the bytes of a file; raises Unreadable, so that errors of reading differ from errors of writing."""
     try:
-        return path.open("rb")
+        with path.open("rb") as file:
+            yield from iter(lambda: file.read(BLOCK), b"")
     except OSError as error:
         raise Unreadable(unreadable(error)) from error
-
-
-def _marking_read_errors(read: Read) -> Read:
-    """Return a `read` that raises Unreadable, so that errors of reading differ from errors of writing."""
-
-    def reading(size: int) -> bytes:
-        try:
-            return read(size)
-        except OSError as error:
-            raise Unreadable(unreadable(error)) from error
-
-    return reading
 
 
 def files_of(
@@ -312,11 +277,3 @@ def files_of(
 def _head(path: Path) -> bytes:
     with path.open("rb") as file:
         return file.read(HEAD)
-
-
-def _is_archive(path: Path) -> bool:
-    with path.open("rb") as file:
-        head = file.read(512)
-        if compression_of(head) is None and head[257:262] != b"ustar":
-            return False
-        return is_archive(head + file.read(HEAD_BYTES - len(head)))

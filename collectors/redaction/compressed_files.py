@@ -3,47 +3,21 @@
 A compressed log is decompressed to mask it; if nothing was masked, the original file is written.
 """
 
-from __future__ import annotations
-
-import bz2
-import gzip
-import io
-import lzma
 import os
-import sys
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import nullcontext
 from dataclasses import dataclass, field
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, BinaryIO, cast
+from types import SimpleNamespace
+from typing import BinaryIO, cast
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import LIMITS
+from collectors.archives.pack import compressing
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from ha_report.files.compression import DAMAGE, MAGIC_BYTES, compression_of, decompressed
+from ha_report.files.compression import DAMAGE, Contents, compression_of
 from ha_report.files.destination import new_private
-from ha_report.files.zstandard import zstd
-
-if TYPE_CHECKING:
-    from typing_extensions import Buffer
-
-XZ_PRESET = 2
-
-
-def _gzip_writer(file: BinaryIO) -> BinaryIO:
-    """Return what packs into `file`, the same whenever it is done."""
-    packed = gzip.GzipFile(filename="", fileobj=file, mode="wb", compresslevel=6, mtime=0)
-    return cast("BinaryIO", packed)
-
-
-WRITERS: dict[str, Callable[[BinaryIO], BinaryIO]] = {
-    "gzip": _gzip_writer,
-    "bzip2": lambda file: cast("BinaryIO", bz2.BZ2File(file, "wb")),
-    "xz": lambda file: cast("BinaryIO", lzma.LZMAFile(file, "wb", preset=XZ_PRESET)),  # noqa: SIM115 - whoever asks for it closes it
-    "zstd": lambda file: cast("BinaryIO", zstd.ZstdFile(file, "wb")),
-}
 
 
 @dataclass
@@ -62,66 +36,29 @@ def receive(
 ) -> ReceivedFile:
     """Return the file `name`, with the contents that `read` returns."""
     head = read(BLOCK)
-    contents = chain([head], iter(lambda: read(BLOCK), b""))
-    kind = compression_of(head[:MAGIC_BYTES]) if redactor else None
-    received = ReceivedFile(HeldFile(store, mtime), None, kind)
-    if redactor is None:
-        received.plain.fill(contents)
-    elif kind is None:
-        received.plain.fill(redactor.mask_found(name, reader(contents), received.redacted))
-    else:
+    contents: Iterator[bytes] = chain([head], iter(lambda: read(BLOCK), b""))
+    received = ReceivedFile(HeldFile(store, mtime), None, compression_of(head) if redactor else None)
+    if received.compression:
         received.packed = HeldFile(store, mtime)
         received.packed.fill(contents)
-        unpacked = _unpacked(received.packed, received)
-        received.plain.fill(redactor.mask_found(name, reader(unpacked), received.redacted))
+        contents = _unpacked(received.packed, received.compression, received)
+    received.plain.fill(redactor.mask_found(name, reader(contents), received.redacted) if redactor else contents)
     return received
 
 
-def _unpacked(packed: HeldFile, received: ReceivedFile) -> Iterator[bytes]:
+def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Iterator[bytes]:
     """Yield the decompressed contents up to damage, and no more than the limits allow."""
-    file = _HeldStream(packed)
-    position, limits = 0, Limits()
+    file = cast("BinaryIO", SimpleNamespace(read=reader(packed.look())))  # the standard decoders need no more
+    stream = Contents(file, compression, fast=False)
+    left = max(LIMITS.ratio_from_bytes, packed.size * LIMITS.ratio)
     try:
-        stream = decompressed(cast("BinaryIO", file))
         while data := stream.read1(BLOCK):
             yield data
-            position += len(data)
-            if position > max(limits.ratio_from_bytes, file.position * limits.ratio):
-                received.problem = f"it unpacks to more than {limits.ratio} times its size, and is cut off"
+            if (left := left - len(data)) < 0:
+                received.problem = f"it unpacks to more than {LIMITS.ratio} times its size, and is cut off"
                 return
     except DAMAGE as error:
         received.problem = f"it is damaged, and the rest is unreadable ({error})"
-
-
-class _HeldStream(io.RawIOBase):
-    """A held file as a stream; decompressors look at its first bytes, and go back to the start."""
-
-    def __init__(self, held: HeldFile) -> None:
-        self.held = held
-        self.seek(0)
-
-    def read(self, size: int = -1) -> bytes:
-        given = self._read(sys.maxsize if size < 0 else size)
-        self.position += len(given)
-        return given
-
-    def readinto(self, buffer: Buffer, /) -> int:
-        view = memoryview(buffer)
-        data = self.read(len(view))
-        view[: len(data)] = data
-        return len(data)
-
-    def readable(self) -> bool:
-        return True
-
-    def tell(self) -> int:
-        return self.position
-
-    def seek(self, place: int, whence: int = 0) -> int:
-        if place or whence:
-            raise io.UnsupportedOperation("it is read once")
-        self._read, self.position = reader(self.held.look()), 0
-        return 0
 
 
 def write_masked(
@@ -131,29 +68,25 @@ def write_masked(
 
     `renamed` gives what is inside pseudonyms.
     """
-    contents = received.plain.take()
-    if redactor is None:
-        write(path, contents, received.plain.mtime)
-        return
-    contents = redactor.mask_known(reader(contents), received.redacted, by_line=renamed is not None)
+    contents, mtime = received.plain.take(), received.plain.mtime
+    if redactor:
+        contents = redactor.mask_known(reader(contents), received.redacted, by_line=renamed is not None)
     if renamed:
         contents = map(renamed, contents)
-    if received.packed is None or received.compression is None:
-        write(path, contents, received.plain.mtime)
+    if received.packed is None:
+        write(path, contents, mtime)
         return
-    masked = HeldFile(received.plain.store, received.plain.mtime)
+    masked = HeldFile(received.plain.store, mtime)
     masked.fill(contents)
     if received.redacted or received.problem or renamed:
-        write(path, masked.take(), received.plain.mtime, WRITERS[received.compression])
+        write(path, masked.take(), mtime, received.compression)
     else:
-        write(path, received.packed.take(), received.plain.mtime)
+        write(path, received.packed.take(), mtime)
 
 
-def write(
-    path: Path, contents: Iterator[bytes], mtime: float, packing: Callable[[BinaryIO], BinaryIO] | None = None
-) -> None:
+def write(path: Path, contents: Iterator[bytes], mtime: float, compression: str | None = None) -> None:
     """Write a new file that only its owner may read."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with new_private(path) as file, packing(file) if packing else nullcontext(file) as writer:
+    with new_private(path) as file, compressing(file, compression) as writer:
         writer.writelines(contents)
     os.utime(path, (mtime, mtime))

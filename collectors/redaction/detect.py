@@ -5,6 +5,7 @@ A search for literals finds the places where one may begin, and only those are e
 
 import base64
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import groupby, islice
@@ -17,6 +18,8 @@ from collectors.redaction.secret_names import is_harmless_word, is_secret_name, 
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
+MASK = b"******"
+KEY = "private key"
 AT_ONCE = 48  # literals that are searched together: so many are fastest
 FINGERPRINT = 4  # bytes: a search compares so many of each literal at once, or as many as its shortest one has
 OF_OPERATIONS = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
@@ -51,6 +54,9 @@ NEXT_OPTION = when_used(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 NO_WORD = 8  # bytes; a shorter field is probably a word
 PHRASE = when_used(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
+# A literal to search for, the patterns that it begins, and whether it is part of a name.
+_Row = tuple[bytes, tuple[SecretPattern, ...], bool]
+
 
 class Secret(NamedTuple):
     """A secret in a text."""
@@ -66,20 +72,18 @@ class Finder:
     """Finds the secrets of a text; `patterns` are more names of secrets, regular expressions as hb_report takes them."""
 
     def __init__(self, patterns: Sequence[str] = ()) -> None:
-        self._rows = _rows()
         # Here .* matches only characters of names; else it would match the value, too.
         user_names = "|".join(f"(?:{entry})".replace(".*", r"[\w.-]*") for entry in patterns)
         self._user_names = re.compile(user_names.encode()) if user_names else None
-        self._finders = _finders()
 
     def find(self, text: bytes) -> list[Secret]:
         """Return the secrets of `text` in their order."""
         found: list[Secret] = []
-        for start, find in self._finders:
+        for rows, find in _searches():
             passed: dict[SecretPattern, int] = {}
             looked = 0  # a name may hold several of its parts
             for number, begin, end in find(text):
-                _, shapes, named = self._rows[start + number]
+                _, shapes, named = rows[number]
                 if shapes:
                     found += _by_shape(text, begin, shapes, passed)
                 if named and begin >= looked and not _is_bare(text, begin):
@@ -93,7 +97,7 @@ class Finder:
 
     def places(self, text: bytes) -> Iterator[int]:
         """Yield the places at which `find` looks, in any order: a text without one has no secret."""
-        for _, find in self._finders:
+        for _, find in _searches():
             yield from (begin for _, begin, _ in find(text) if not _is_bare(text, begin))
         yield from (match.start() for match in self._user_names.finditer(text)) if self._user_names else ()
 
@@ -113,23 +117,19 @@ def _is_bare(text: bytes, begin: int) -> bool:
 
 
 @cache
-def _finders() -> list[tuple[int, Callable[[bytes], Iterable[Match]]]]:
-    """Return the searches for the literals of `_rows`, each with the number of its first row."""
-    finders: list[tuple[int, Callable[[bytes], Iterable[Match]]]] = []
-    start = 0
-    for _, alike in groupby((literal for literal, _, _ in _rows()), _fingerprint):
-        while literals := list(islice(alike, AT_ONCE)):
-            finders.append((start, literal_finder(literals)))
-            start += len(literals)
-    return finders
-
-
-@cache
-def _rows() -> list[tuple[bytes, tuple[SecretPattern, ...], bool]]:
-    """Return the literals to search for, each with the patterns that it begins, and whether it is part of a name.
+def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]]]:
+    """Return the rows in groups, each with the search for its literals.
 
     The scan is fast with those that begin alike in one search, and up to ten times slower with a short one among them.
     """
+    searches = []
+    for _, alike in groupby(_rows(), lambda row: _fingerprint(row[0])):
+        while rows := list(islice(alike, AT_ONCE)):
+            searches.append((rows, literal_finder([literal for literal, _, _ in rows])))
+    return searches
+
+
+def _rows() -> list[_Row]:
     names = set(ARGUMENTS)
     for part in (*PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
         first = next(place for place, letter in enumerate(part) if letter.isalpha())
@@ -185,12 +185,14 @@ def _by_shape(
         if row.needs and not row.needed.search(text, begin, begin + NEAR):
             continue
         match = row.pattern.match(text, begin)
-        # What a command's arguments do not hold, those behind the same word a little further do not either.
-        end = match.end() if match else begin + NEAR // 2
-        stop = LINE_END.search(text, begin, end)
-        passed[row] = stop.start() if stop and not match else end if match or row.needs else begin + 1
-        for group in row.pattern.groupindex if match else ():
-            span = match.span(group)  # type: ignore[union-attr]
+        if match is None:
+            # What a command's arguments do not hold, those behind the same word a little further do not either.
+            stop = LINE_END.search(text, begin, begin + NEAR // 2)
+            passed[row] = stop.start() if stop else begin + (NEAR // 2 if row.needs else 1)
+            continue
+        passed[row] = match.end()
+        for group in row.pattern.groupindex:
+            span = match.span(group)
             for first, last in row.narrow(text, *span) if row.narrow else (span,):
                 if last > first and text[first:last].strip(b"*"):
                     yield Secret(first, last, row.name, row.elsewhere, begin)
@@ -198,7 +200,7 @@ def _by_shape(
 
 def inside(name: str, value: bytes) -> Iterator[bytes]:
     """Yield the secrets in a secret: the password in what `Basic` encodes, the key without its line ends."""
-    if name == "private key":
+    if name == KEY:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
         yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
     elif name in ("password list", "the whole file", "fence device"):
@@ -220,3 +222,25 @@ def inside(name: str, value: bytes) -> Iterator[bytes]:
         decoded = base64.b64decode(value + b"=" * (-len(value) % 4))
         if PRINTABLE.fullmatch(decoded):
             yield from {decoded, decoded.partition(b":")[2]}
+
+
+def masked(
+    text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
+) -> bytes:
+    """Return `text` with the secrets masked, and count them; those that overlap are one.
+
+    A binary file keeps its length.  A text keeps the numbers of its lines, by which messages refer to a configuration;
+    only a private key becomes one line.
+    """
+    pieces, done = [], 0
+    for secret in sorted(secrets):
+        if secret.end <= done:
+            continue
+        begin = max(done, secret.begin)
+        is_new = secret.begin >= done
+        if is_new:
+            counts[secret.name] += 1
+        line_ends = b"" if secret.name == KEY else b"\n" * text.count(b"\n", begin, secret.end)
+        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new + line_ends]
+        done = secret.end
+    return b"".join((*pieces, text[done:])) if pieces else text

@@ -7,7 +7,6 @@ import base64
 import json
 import re
 from collections.abc import Callable, Iterator
-from html import unescape
 from urllib.parse import quote_from_bytes, quote_plus, unquote_to_bytes
 
 from ha_report.files.safe_regex import when_used
@@ -32,11 +31,11 @@ def meanings(value: bytes) -> set[bytes]:
 
 
 def _from_xml(value: bytes) -> bytes:
-    return (
-        unescape(value.decode("utf-8", "surrogateescape")).encode("utf-8", "surrogateescape")
-        if b"&" in value
-        else value
-    )
+    if b"&" not in value:
+        return value
+    from html import unescape  # noqa: PLC0415 - its table of entities takes 3 ms to load
+
+    return unescape(value.decode("utf-8", "surrogateescape")).encode("utf-8", "surrogateescape")
 
 
 def _without_backslashes(value: bytes) -> bytes:

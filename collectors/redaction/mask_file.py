@@ -4,38 +4,32 @@ First pass, while the file is received: secrets found by name or pattern are mas
 all files are there: every remembered value is masked in all files.
 """
 
-import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
 from pathlib import PurePath
 
-from collectors.redaction.detect import Finder, Secret, inside
+from collectors.redaction.detect import MASK, Finder, Secret, inside, masked
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
-from collectors.redaction.repeated_values import KEY, KnownSecrets, find_known
+from collectors.redaction.repeated_values import KnownSecrets, find_known
+from ha_report.files.safe_regex import when_used
 
-MASK = b"******"
 BLOCK = 1 << 21
 BEHIND = 1 << 16  # bytes searched again with the next block, as a secret may continue there
 LONGEST = 8 << 20  # bytes of a secret, at most
 HEAD = 4096  # bytes that show whether a file is text
-CIB = re.compile(rb"<cib\b")
+CIB = when_used(rb"<cib\b")
 WHOLE = "the whole file"
 
 Spans = Callable[[bytes], list[Secret]]
 Read = Callable[[int], bytes]
 
 
-@dataclass
 class Redactor:
     """Masks what is secret, in the files of all nodes; `patterns` are more names of secrets, as hb_report takes them."""
 
-    patterns: Sequence[str] = ()
-    known: KnownSecrets = field(default_factory=KnownSecrets)
-    finder: Finder = field(init=False, repr=False)
-
-    def __post_init__(self) -> None:
-        self.finder = Finder(self.patterns)
+    def __init__(self, patterns: Sequence[str] = ()) -> None:
+        self.known = KnownSecrets()
+        self.finder = Finder(patterns)
 
     def mask_found(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield the contents of the file `name` without the secrets found by name or pattern, and remember these."""
@@ -66,10 +60,9 @@ class Redactor:
         self._found(data)
         if b"\0" in data or not data.isascii():
             self.known.learn(data, WHOLE)
-        for word in data.split() if data.isascii() else ():
-            self.known.learn(word.strip(b"\"'"), WHOLE)
-        for more in inside(WHOLE, data) if data.isascii() else ():
-            self.known.learn(more, WHOLE)
+        if data.isascii():
+            for part in (*(word.strip(b"\"'") for word in data.split()), *inside(WHOLE, data)):
+                self.known.learn(part, WHOLE)
         while read(BLOCK):
             pass
         if data:
@@ -123,25 +116,3 @@ def _line_before(text: bytes, place: int) -> int:
     place = max(0, place)
     begin = text.rfind(b"\n", max(0, place - BEHIND), place) + 1
     return begin or (place if place > BEHIND else 0)
-
-
-def masked(
-    text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
-) -> bytes:
-    """Return `text` with the secrets masked, and count them; those that overlap are one.
-
-    A binary file keeps its length.  A text keeps the numbers of its lines, by which messages refer to a configuration;
-    only a private key becomes one line.
-    """
-    pieces, done = [], 0
-    for secret in sorted(secrets):
-        if secret.end <= done:
-            continue
-        begin = max(done, secret.begin)
-        is_new = secret.begin >= done
-        if is_new:
-            counts[secret.name] += 1
-        line_ends = b"" if secret.name == KEY else b"\n" * text.count(b"\n", begin, secret.end)
-        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new + line_ends]
-        done = secret.end
-    return b"".join((*pieces, text[done:])) if pieces else text

@@ -8,8 +8,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 
-from collectors.redaction.detect import Secret, inside
-from collectors.redaction.mask_file import MASK, Redactor, masked
+from collectors.redaction.detect import MASK, Secret, inside, masked
+from collectors.redaction.mask_file import Redactor
 from collectors.redaction.repeated_values import SHORT, KnownSecrets, find_known
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
 from ha_report.files.safe_regex import when_used

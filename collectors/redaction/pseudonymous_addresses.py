@@ -35,6 +35,7 @@ RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
 PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
 CALLED_ADDRESS = when_used(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 PRIVATE = (b"10.", b"172.", b"192.168.")
+PRIVATE_172 = ipaddress.IPv4Network("172.16.0.0/12")
 NEAR = 100  # bytes before an address
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
@@ -66,10 +67,9 @@ class Addresses:
         return IPV4.sub(lambda found: found[0] if _is_version(found) else self._address(found), text)
 
     def _address(self, found: re.Match[bytes]) -> bytes:
-        known = self.known.get(found[0])
-        if known is None:
-            known = self.known[found[0]] = self._pseudonym(found[0])
-        return known
+        if found[0] not in self.known:
+            self.known[found[0]] = self._pseudonym(found[0])
+        return self.known[found[0]]
 
     def _pseudonym(self, written: bytes) -> bytes:
         try:
@@ -83,16 +83,7 @@ class Addresses:
         return written if written.startswith((b"255.", b"0.")) else self._ipv4(address)
 
     def _ipv4(self, address: ipaddress.IPv4Address) -> bytes:
-        kept = 8
-        if address.is_private:
-            kept = next(
-                (
-                    length
-                    for start, length in ((b"192.168.", 16), (b"172.", 12))
-                    if str(address).encode().startswith(start)
-                ),
-                8,
-            )
+        kept = 16 if str(address).startswith("192.168.") else 12 if address in PRIVATE_172 else 8
         places = sorted({place for place in self.boundaries if place > kept} | {kept, 32})
         bits = self._parts(int(address), 32, places, kept)
         return str(ipaddress.IPv4Address(bits)).encode()

@@ -7,16 +7,16 @@ hard to read, and no safer.
 import base64
 import re
 import threading
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from urllib.parse import quote_from_bytes
 
 from collectors.redaction.common_words import is_common
-from collectors.redaction.detect import Secret
+from collectors.redaction.detect import KEY, Secret, masked
 from collectors.redaction.encodings import base64_of, meanings, spellings
 from ha_report.files.safe_regex import when_used
-from ha_report.literal_search import Match, literal_finder
+from ha_report.literal_search import literal_finder
 
 SHORT = 5  # bytes; shorter values appear everywhere by chance
 SURE = 8  # bytes of a value that is no word, from which on it needs no boundary around it
@@ -27,13 +27,13 @@ LONG = 200  # bytes: a longer value is a key or a certificate, which is hardly e
 
 MEANS = when_used(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
 BASE64 = when_used(rb"[A-Za-z0-9+/_-]")
-BEHIND = re.compile(rb"[A-Za-z0-9+/_-]?={0,2}")
+BEHIND = when_used(rb"[A-Za-z0-9+/_-]?={0,2}")
 BETWEEN = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
 JOINED_AT_LEAST = 8
 IDENTIFIER = when_used(
     rb"""\b(?:uname|id|type|provider|class|node|host|rsc|name|operation|standby|description)=["']([^"'<>]{1,64})["']"""
 )
-KEY, KEY_LINE = "private key", 60  # its lines are known one by one
+KEY_LINE = 60  # bytes; the lines of a private key are known one by one
 
 
 class Literal(NamedTuple):
@@ -45,30 +45,39 @@ class Literal(NamedTuple):
     base64: bool
 
 
-Finders = list[tuple[int, Callable[[bytes], Iterable[Match]]]]  # each with the place of its first literal
+class Literals:
+    """Finds some spellings."""
+
+    def __init__(self, literals: Iterable[Literal]) -> None:
+        every = list(literals)
+        size = AT_ONCE if len(every) <= AT_ONCE * GROUPS else len(every)
+        groups = (every[start : start + size] for start in range(0, len(every), size))
+        self._searches = [(group, literal_finder([literal.text for literal in group])) for group in groups]
+
+    def __bool__(self) -> bool:
+        return bool(self._searches)
+
+    def hits(self, text: bytes) -> Iterator[tuple[Literal, int, int]]:
+        """Yield each that is in `text`, with its begin and end."""
+        return ((group[number], begin, end) for group, find in self._searches for number, begin, end in find(text))
 
 
-@dataclass(frozen=True)
-class Lookup:
+class Lookup(NamedTuple):
     """Finds all values that are known at one moment."""
 
-    version: int
-    literals: list[Literal]
-    finders: Finders
-    joined: list[Literal]  # without quotes and line ends between their letters
-    joined_finders: Finders
-    short: list[Literal]  # those that would be too short then
-    short_finders: Finders
+    literals: Literals
+    joined: Literals  # without quotes and line ends between their letters
+    short: Literals  # those that would be too short then
 
 
-@dataclass
 class KnownSecrets:
     """The values of secrets that all threads have found."""
 
-    values: dict[bytes, str] = field(default_factory=dict)  # value -> name
-    common: set[bytes] = field(default_factory=set)  # names of this bundle's nodes and resources, in lower case
-    lock: threading.Lock = field(default_factory=threading.Lock)
-    _lookup: Lookup | None = None
+    def __init__(self) -> None:
+        self.values: dict[bytes, str] = {}  # value -> name
+        self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
+        self.lock = threading.Lock()
+        self._lookups: dict[tuple[int, int], Lookup] = {}  # the latest, by the sizes of both: they only grow
 
     def learn(self, value: bytes, name: str) -> None:
         """Remember a value, also unescaped and unquoted."""
@@ -82,17 +91,13 @@ class KnownSecrets:
         with self.lock:
             self.common.update(found[1].lower() for found in IDENTIFIER.finditer(text))
 
-    @property
-    def version(self) -> int:
-        """A number that changes with what is known."""
-        return len(self.values) + (len(self.common) << 20)
-
     def lookup(self) -> Lookup:
         """Return what finds the values that are known now."""
         with self.lock:
-            if self._lookup is None or self._lookup.version != self.version:
-                self._lookup = self._built()
-            return self._lookup
+            sizes = len(self.values), len(self.common)
+            if sizes not in self._lookups:
+                self._lookups = {sizes: self._built()}
+            return self._lookups[sizes]
 
     def _built(self) -> Lookup:
         literals: dict[bytes, Literal] = {}
@@ -107,8 +112,7 @@ class KnownSecrets:
                 short.append(literal)
             else:
                 joined.setdefault(text, literal._replace(text=text))
-        sets = (list(literals.values()), list(joined.values()), short)
-        return Lookup(self.version, *(part for group in sets for part in (group, _finders(group))))  # type: ignore[arg-type]
+        return Lookup(Literals(literals.values()), Literals(joined.values()), Literals(short))
 
     def _spelled(self, value: bytes, name: str) -> Iterable[Literal]:
         bounded = self.bounded(value)
@@ -134,44 +138,29 @@ class KnownSecrets:
         return value.isalpha() or len(value) < SURE
 
 
-def _finders(literals: list[Literal]) -> Finders:
-    texts = [literal.text for literal in literals]
-    if len(texts) <= AT_ONCE * GROUPS:
-        return [(start, literal_finder(texts[start : start + AT_ONCE])) for start in range(0, len(texts), AT_ONCE)]
-    return [(0, literal_finder(texts))]
-
-
 def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
     """Return the places of known values in `text`, in which named secrets are already masked.
 
     First it is looked whether there is any at all, as in most texts there is none.
     """
-    loose = text.translate(None, BETWEEN)
-    hit = {lookup.joined[start + number] for start, find in lookup.joined_finders for number, _, _ in find(loose)}
+    hit = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, BETWEEN))}
     if not hit:
-        return _plain(text, lookup.short, lookup.short_finders)
-    found = _plain(text, lookup.literals, lookup.finders)
-    return found + _joined(blanked(text, found), hit)
+        return _secrets(text, lookup.short.hits(text))
+    found = _secrets(text, lookup.literals.hits(text))
+    rest = masked(text, found, Counter(), binary=True)
+    return found + _secrets(rest, _split(rest, hit))
 
 
-def _plain(text: bytes, literals: list[Literal], finders: Finders) -> list[Secret]:
-    return [
-        secret
-        for start, find in finders
-        for number, begin, end in find(text)
-        if (secret := _secret(text, literals[start + number], begin, end))
-    ]
-
-
-def _joined(text: bytes, hit: Iterable[Literal]) -> list[Secret]:
-    """Return the places of values in `text` that are split by quotes, backslashes or line ends."""
-    found = []
+def _split(text: bytes, literals: Iterable[Literal]) -> Iterator[tuple[Literal, int, int]]:
+    """Yield the places of values in `text` that are split by quotes, backslashes or line ends."""
     between = b"[" + re.escape(BETWEEN) + b"]{0,8}"
-    for literal in hit:
-        letters = (re.escape(literal.text[place : place + 1]) for place in range(len(literal.text)))
-        spans = (match.span() for match in re.finditer(between.join(letters), text))
-        found += [secret for span in spans if (secret := _secret(text, literal, *span))]
-    return found
+    for literal in literals:
+        letters = (re.escape(bytes([letter])) for letter in literal.text)
+        yield from ((literal, *match.span()) for match in re.finditer(between.join(letters), text))
+
+
+def _secrets(text: bytes, hits: Iterable[tuple[Literal, int, int]]) -> list[Secret]:
+    return [secret for hit in hits if (secret := _secret(text, *hit))]
 
 
 def _secret(text: bytes, literal: Literal, begin: int, end: int) -> Secret | None:
@@ -186,14 +175,3 @@ def _secret(text: bytes, literal: Literal, begin: int, end: int) -> Secret | Non
 
 def _is_word(neighbour: bytes) -> bool:
     return neighbour.isalnum() or neighbour == b"_"
-
-
-def blanked(text: bytes, secrets: Iterable[Secret]) -> bytes:
-    """Return `text` with each secret replaced by as many asterisks."""
-    pieces, done = [], 0
-    for secret in sorted(secrets):
-        if secret.end > done:
-            begin = max(done, secret.begin)
-            pieces += [text[done:begin], b"*" * (secret.end - begin)]
-            done = secret.end
-    return b"".join((*pieces, text[done:])) if pieces else text

@@ -18,7 +18,7 @@ SECRET = when_used(
     rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster|file|cookie)keys?$|clientkeydata$"
     rb"|(?:^|user|login|auth|bind|root|admin|db|my|remote|proxy|http|https|smtp|imap|ldap|ipmi|bmc|fence|snmp|vnc|ssh|ftp|mysql|sql"
     rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default|test|dn|file|sentinel)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
-    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|cliauth$|(?:erlang|set|distributed)cookie$"
+    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
 # A name that ends with one of these describes a secret, and is none.
 HARMLESS_LAST = frozenset(

@@ -54,7 +54,7 @@ def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str,
     problems = {}
     for node in nodes:
         local = node == this_node()
-        session = ssh.start_here(access) if local else ssh.start(access, node)
+        session = ssh.start(access, None if local else node)
         session.feed(program)
         status, errors = session.end(NODE_LIMIT_S)
         if status == REFUSED:
@@ -65,7 +65,7 @@ def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str,
 
 
 def _tell_cluster(command: str) -> None:
-    session = ssh.start_here(ssh.Access())
+    session = ssh.start(ssh.Access(), None)
     session.feed(f"{command}\n")
     status, errors = session.end(NODE_LIMIT_S)
     if status:

@@ -183,7 +183,7 @@ def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
         if job.is_open and gathering.status_came:
             job.manifest.end = gathering.status_came.astimezone(job.manifest.end.tzinfo)
         if completing:
-            destination.copy_linked(job.dest, folder, leave=(*destination.REPORT, bundle.MANIFEST))
+            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT, bundle.MANIFEST))
         job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, came, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)

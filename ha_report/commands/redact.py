@@ -9,8 +9,9 @@ import click
 
 from collectors.archives import destination, pack
 from collectors.archives.limits import Limits
-from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
-from collectors.redaction.clean_bundle import Cleaning, files_of
+from collectors.archives.recognise import is_archive_file
+from collectors.archives.unpack import unpack
+from collectors.redaction.clean_bundle import RECORD, Cleaning, files_of
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
@@ -22,7 +23,6 @@ ENDINGS = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
 ARCHIVES = (*ENDINGS, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # also where nothing in it can be read any more
 MAP = ".map.json"
 UNREAD = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
-RECORD = "redaction.json"
 MOST_NAMED, SHOWN = 100, 5  # lines on what is left out: of a bundle, and where nothing was taken
 
 
@@ -89,8 +89,7 @@ def _is_archive(source: Path) -> bool:
     if source.name.lower().endswith(ARCHIVES):
         return True
     try:
-        with source.open("rb") as file:
-            return is_archive(file.read(HEAD_BYTES))
+        return is_archive_file(source)
     except OSError as error:
         raise _cannot_read(source, error) from error
 
@@ -101,9 +100,7 @@ def _unpacked(cleaning: Cleaning, source: Path) -> Path:
         done = unpack(source, cleaning.scratch / "bundle", cleaning.limits)
     except OSError as error:
         raise _cannot_read(source, error) from error
-    cleaning.left_out |= {refusal.name: refusal.why for refusal in done.refused}
-    if done.damage:
-        cleaning.left_out[source.name] = f"a part: {done.damage}"
+    cleaning.note_losses(done, source.name, "")
     return done.root
 
 

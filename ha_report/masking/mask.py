@@ -10,7 +10,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import TYPE_CHECKING, TypeVar
 
-from collectors.redaction.mask_file import MASK, Redactor
+from collectors.redaction.detect import MASK
+from collectors.redaction.mask_file import Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known
 from ha_report.incident.changes.change import OF_CONFIGURATION, SETTING
 from ha_report.incident.changes.listing import changes_of

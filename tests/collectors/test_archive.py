@@ -13,7 +13,8 @@ import zlib
 
 import pytest
 
-from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
+from collectors.archives.recognise import HEAD_BYTES, is_archive
+from collectors.archives.unpack import unpack
 from ha_report.errors import UserError
 from tests.archives import link, member, tar_of
 from tests.collectors.conftest import LOG, files_below

@@ -86,5 +86,5 @@ def test_a_folder_is_packed_by_name_with_the_compression_that_is_asked_for(tmp_p
 
 
 def test_a_bundle_is_copied_without_what_is_to_be_left(bundle, tmp_path):
-    destination.copy_linked(bundle, tmp_path / "copy", leave=("index.html", "manifest.json"))
+    destination.copy_bundle(bundle, tmp_path / "copy", leave=("index.html", "manifest.json"))
     assert files_below(tmp_path / "copy") == ["description.txt", "node01/hosts"]

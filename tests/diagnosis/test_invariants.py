@@ -11,7 +11,7 @@ import re
 
 import pytest
 
-from collectors.archives.unpack import LIMITS, unpack
+from collectors.archives.unpack import unpack
 from ha_report import translation
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
@@ -90,7 +90,7 @@ def reworded(filled):
 def test_names_and_wording_change_no_conclusion(case, monkeypatch):
     with copied(case) as folder:
         for archive in [*folder.glob("*.tar.*")]:
-            unpack(archive, folder / archive.name.partition(".")[0], LIMITS)
+            unpack(archive, folder / archive.name.partition(".")[0])
             archive.unlink()
         set_date(folder)
         before, names = conclusions(folder)

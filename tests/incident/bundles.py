@@ -7,7 +7,7 @@ from datetime import timezone
 
 import pytest
 
-from collectors.archives.unpack import LIMITS, unpack
+from collectors.archives.unpack import unpack
 from ha_report.incident.build import build
 from parsers.read import ReadOptions, read
 from tests.conftest import ROOT, SHARED
@@ -44,7 +44,7 @@ def readings_of(case):
     """Give what the parsers make of a case, from which incidents can be built without reading it again."""
     with copied(case) as folder:
         for archive in [*folder.glob("*.tar.*")]:
-            unpack(archive, folder / archive.name.partition(".")[0], LIMITS)
+            unpack(archive, folder / archive.name.partition(".")[0])
             archive.unlink()
         yield read([(folder, "")], None, timezone.utc, ReadOptions(scratch=folder.parent / "texts"))
 

@@ -20,7 +20,8 @@ from functools import wraps
 from pathlib import Path
 
 from collectors.archives.limits import Limits
-from collectors.archives.unpack import is_archive, unpack
+from collectors.archives.recognise import is_archive
+from collectors.archives.unpack import unpack
 from collectors.node import stream
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms

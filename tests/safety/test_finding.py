@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from collectors.redaction.mask_file import MASK, Redactor
+from collectors.redaction.detect import MASK
+from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 
 HELD = re.compile(r"«(.*?)»", re.DOTALL)

@@ -4,11 +4,11 @@ import time
 
 import pytest
 
-from collectors.redaction.detect import Finder
+from collectors.redaction.detect import Finder, _rows
 
 pytestmark = pytest.mark.long
 FINDER = Finder()
-TRIGGERS = sorted({trigger for trigger, *_ in FINDER._rows})  # noqa: SLF001 - whatever is looked for
+TRIGGERS = sorted({trigger for trigger, *_ in _rows()})  # whatever is looked for
 FILLERS = [
     b"a",
     b" ",

@@ -18,7 +18,7 @@ PROGRAM = rb"[\w.-]{0,60}"
 SEPARATE, ATTACHED, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"(?=[^\s-])", rb"[\"']?,?[ \t=,]*"
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(eq=False, repr=False)  # each further method would be compiled at every start
 class SecretPattern:
     """A kind of secret; the named groups of its regular expression are the secrets."""
 

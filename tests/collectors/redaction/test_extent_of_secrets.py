@@ -9,11 +9,11 @@ from collections import Counter
 
 import pytest
 
-from collectors.redaction.detect import Finder, Secret, inside
+from collectors.redaction.detect import Finder, Secret, inside, masked
 from collectors.redaction.encodings import base64_of, meanings, spellings
 from collectors.redaction.hold_until_masked import reader
-from collectors.redaction.mask_file import BEHIND, Redactor, masked
-from collectors.redaction.repeated_values import KnownSecrets, blanked
+from collectors.redaction.mask_file import BEHIND, Redactor
+from collectors.redaction.repeated_values import KnownSecrets
 
 LINE = "Nov 23 02:01:35 node01 app[1]: nothing has happened\n"
 
@@ -128,7 +128,7 @@ def test_a_binary_key_is_known_as_a_whole_also_if_its_bytes_are_all_ascii():
 def test_secrets_are_masked_in_whatever_order_they_were_found():
     text, secrets = b"a Kx7 b pQ2z c", [Secret(8, 12, "token", True, 8), Secret(2, 5, "passwd", True, 2)]
     assert masked(text, secrets, Counter()) == b"a ****** b ****** c"
-    assert blanked(text, secrets) == b"a *** b **** c"
+    assert masked(text, secrets, Counter(), binary=True) == b"a *** b **** c"
 
 
 def test_a_key_is_masked_where_a_file_would_be_cut_into_blocks_inside_it():

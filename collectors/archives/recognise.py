@@ -1,0 +1,45 @@
+"""Tells archives from other files.  Every report asks that, and few need the modules that unpack them."""
+
+import io
+from contextlib import suppress
+from pathlib import Path
+
+from ha_report.files.compression import DAMAGE, compression_of, decompressed
+
+BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
+HEAD_BYTES = 1 << 20  # is_archive can decide on these: bzip2 gives nothing before its first block, up to 900 kB
+_OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
+
+
+def is_zip(head: bytes) -> bool:
+    """Return whether a file that begins with `head` is a zip archive, and not a document of an office program."""
+    return head.startswith(b"PK\x03\x04") and not head[30:].startswith(_OFFICE)
+
+
+def is_archive(head: bytes) -> bool:
+    """Return whether a file that begins with `head` is a tar archive, compressed or not, or a zip archive.
+
+    A compressed log is none.  `head` is HEAD_BYTES long, or the whole file.
+    """
+    if is_zip(head):
+        return True
+    stream, block = decompressed(io.BytesIO(head)), b""
+    with suppress(*DAMAGE):
+        while len(block) < BLOCK and (more := stream.read1(BLOCK - len(block))):
+            block += more
+    if b"\0" not in block:  # a header is filled up with zeros, which text has none of
+        return False
+    import tarfile  # noqa: PLC0415 - see above
+
+    try:
+        tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")  # proves the header's checksum
+    except tarfile.TarError:
+        return False
+    return True
+
+
+def is_archive_file(path: Path) -> bool:
+    """Return the same of a file; raises OSError."""
+    with path.open("rb") as file:
+        head = file.read(BLOCK)
+        return is_archive(head + file.read(HEAD_BYTES - BLOCK) if compression_of(head) else head)
