@@ -33,7 +33,7 @@ DIAGNOSIS = (
     ("advice", "subjects"),
     ("rule",),
     ("investigation",),
-    ("placement_remedies", "explained_finding", "checks"),
+    ("placement_remedies", "explained_finding", "equal_failures", "checks"),
     ("impact", "node_answers"),
     ("build_finding", "graph", "ranking"),
     ("wording", "recurrences"),
