@@ -32,11 +32,11 @@ def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[
     place, empty = 0, newline[:0]
     for number, piece in pieces:
         place = place if begun else number
-        *ends, rest = piece.split(newline)
-        for end in ends:
+        parts = piece.split(newline)
+        for end in parts[:-1]:
             yield place, empty.join(begun) + end
             begun, place = [], number
-        begun += [rest] if rest else []
+        begun += filter(None, parts[-1:])
     if begun:
         yield place, empty.join(begun)
 
