@@ -71,7 +71,10 @@ $(TOOLS): pyproject.toml $(EMPTY)
 demo: $(PROGRAM)
 	@$(BIN)/ha-report demo --force ha-report-demo
 
-# In this order, or with --jobs beside each other: mypy alone leaves a core idle.
+# Beside each other: mypy alone leaves a core idle.
+ifeq ($(MAKECMDGOALS),test)
+MAKEFLAGS += --jobs=3
+endif
 test: lint $(if $(COMPLETE),lint-scripts) pytest
 
 pytest: $(TOOLS)
