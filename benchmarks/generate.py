@@ -14,6 +14,7 @@ import random
 import re
 import sys
 from datetime import datetime, timedelta, timezone
+from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
@@ -130,12 +131,14 @@ def messages_in(path):
     return [LogMessage(*match.groups()) for match in found if match]
 
 
+@cache
 def incidents():
     """Return what was logged in each incident of the rules' cases: nearly all are events."""
     of_cases = [messages_in(path) for path in sorted((ROOT / "tests/data/rules").rglob("pacemaker.log"))]
     return [incident for incident in of_cases if incident]
 
 
+@cache
 def routine():
     """Return what was logged when nothing happened: the lines of the demo's logs that no row of the program knows."""
     messages = []
@@ -143,7 +146,8 @@ def routine():
         reading = ParsedLog(InputFile(path.name))
         read_log(path, reading)
         lines = path.read_bytes().splitlines()
-        quiet = [line for number, line in enumerate(lines, 1) if number not in set(reading.lines)]
+        known = set(reading.lines)
+        quiet = [line for number, line in enumerate(lines, 1) if number not in known]
         messages += [LogMessage(*match.groups()) for match in map(DETAIL.match, quiet) if match]
     return messages
 

@@ -23,6 +23,7 @@ from typing import NamedTuple
 
 import hypothesis
 import pytest
+from dateutil import tz
 
 ROOT = Path(__file__).resolve().parent.parent
 SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
@@ -43,6 +44,7 @@ gc.set_threshold(50_000)  # the program raises it, too: it makes many rows and f
 # Logs without a zone are read in that of the machine, and developers live everywhere.
 os.environ["TZ"] = "UTC"
 time.tzset()
+tz.gettz.set_cache_size(32)  # a log that jumps by an hour is tried in 15 zones, and dateutil keeps 8
 
 # The same examples in every run: a failure in CI is a failure here, too.
 hypothesis.settings.register_profile("ha-report", derandomize=True, deadline=None)
@@ -187,6 +189,15 @@ def unasked_server():
 
 
 @pytest.fixture
+def no_pcs(tmp_path_factory, monkeypatch):
+    """For a collection on this machine: the real pcs takes a second for each call to say that no cluster runs."""
+    program = tmp_path_factory.mktemp("bin") / "pcs"
+    program.write_text("#!/bin/sh\nexit 127\n")
+    program.chmod(0o755)
+    monkeypatch.setenv("PATH", str(program.parent), prepend=os.pathsep)
+
+
+@pytest.fixture
 def ordinary_user(monkeypatch):
     """A folder to work in as a user who is not root; root may read and write everything."""
     nobody = 65_534
@@ -242,7 +253,17 @@ def group_of(item):
     """
     if item.get_closest_marker("cluster"):
         return "cluster of two" if "two" in item.fixturenames else "other clusters"
-    return str(item.path)
+    return "builds" if is_build(item) else str(item.path)
+
+
+def is_build(item):
+    return "sources" in item.fixturenames and item.get_closest_marker("long") is not None
+
+
+def turn_of(item):
+    """Return what sorts the longest groups to the front."""
+    cluster, long, browser = (item.get_closest_marker(slow) is None for slow in ("cluster", "long", "browser"))
+    return cluster, not is_build(item), long, browser
 
 
 def pytest_collection_modifyitems(config, items):
@@ -257,7 +278,7 @@ def pytest_collection_modifyitems(config, items):
             item.add_marker(pytest.mark.skip(reason=f"{remedies[marker]} ({reasons[marker]})"), append=False)
         if "xdist_group" not in needed:
             item.add_marker(pytest.mark.xdist_group(group_of(item)))
-    items.sort(key=lambda item: [item.get_closest_marker(slow) is None for slow in ("cluster", "long", "browser")])
+    items.sort(key=turn_of)
 
 
 def pytest_collection_finish():

@@ -1,6 +1,7 @@
 """Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row.  No modules import each other."""
 
 import ast
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -60,13 +61,16 @@ def layer_of(module, heights):
     return next((name for name in names if name in heights), None)
 
 
+@cache
 def imports_of(source):
-    """Yield the modules that a source imports, also inside functions; names of a package count as its modules."""
+    """Return the modules that a source imports, also inside functions; names of a package count as its modules."""
+    names = []
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Import):
-            yield from (alias.name for alias in node.names)
+            names += (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
-            yield from (f"{node.module}.{alias.name}" for alias in node.names)
+            names += (f"{node.module}.{alias.name}" for alias in node.names)
+    return names
 
 
 def wrong_imports(module, source):

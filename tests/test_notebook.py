@@ -87,6 +87,7 @@ def test_a_name_that_is_none_is_refused_as_by_any_module():
 EXAMPLES = re.findall(r"```python\n(.*?)```", (ROOT / "docs/python.md").read_text(), re.DOTALL)
 
 
+@pytest.mark.long
 def test_the_examples_of_the_documentation_run():
     """One after the other, as in one notebook."""
     assert len(EXAMPLES) >= 3

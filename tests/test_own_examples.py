@@ -27,7 +27,9 @@ def examples():
 @pytest.mark.field
 def test_no_example_is_a_line_of_a_strangers_log():
     files = [path for folder in STRANGERS for path in (SHARED / folder).rglob("*") if path.is_file()]
-    theirs = " ".join(word for path in files for word in path.read_text(errors="replace").split())
+    words = [word for path in files for word in path.read_text(errors="replace").split()]
+    theirs, known = " ".join(words), set(words)
     particular = {line for line in examples() if len(line) >= SHORTEST and re.search(r"\d\d", line)}
     assert len(particular) > 100
-    assert sorted(line for line in particular if line in theirs) == []
+    possible = (line for line in particular if known.issuperset(line.split()[1:-1]))  # a search through all is slow
+    assert sorted(line for line in possible if line in theirs) == []

@@ -84,6 +84,7 @@ def test_a_line_put_in_changes_no_failure(log, whole, data):
 
 @SLOW
 @given(st.data())
+@pytest.mark.long
 def test_a_line_damaged_or_lost_touches_only_what_it_tells_of(log, whole, data):
     place = data.draw(st.integers(0, len(log) - 1))
     instead = data.draw(st.sampled_from([[], [log[place][: len(log[place]) // 2] + b"\n"], [b"#" + log[place]]]))
@@ -121,6 +122,7 @@ def in_order():
 
 @settings(SLOW, max_examples=10)
 @given(st.randoms())
+@pytest.mark.long
 def test_files_in_any_order_give_the_same_report(in_order, random):
     files, first = in_order
     shuffled = random.sample(files, len(files))

@@ -17,6 +17,7 @@ else:
 
 ROOT = Path(__file__).resolve().parent.parent
 LOCK = ROOT / "requirements-dev.txt"
+KINDS = ("wheel", "sdist")
 
 
 def built(sources, out, kind, umask):
@@ -32,17 +33,20 @@ def digest(path):
     return path.name, hashlib.sha256(path.read_bytes()).hexdigest()
 
 
-@pytest.mark.parametrize("kind", ["wheel", "sdist"])
+@pytest.fixture(scope="module")
+def first_builds(sources, tmp_path_factory):
+    return {kind: built(sources, tmp_path_factory.mktemp(kind), kind, 0o022) for kind in KINDS}
+
+
+@pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.long
-def test_two_builds_give_the_same_bytes(sources, tmp_path, kind):
-    (tmp_path / "a").mkdir()
-    (tmp_path / "b").mkdir()
-    assert digest(built(sources, tmp_path / "a", kind, 0o022)) == digest(built(sources, tmp_path / "b", kind, 0o077))
+def test_two_builds_give_the_same_bytes(sources, first_builds, tmp_path, kind):
+    assert digest(first_builds[kind]) == digest(built(sources, tmp_path, kind, 0o077))
 
 
 @pytest.mark.long
-def test_whoever_has_the_source_alone_has_what_tells_how_safe_it_is(sources, tmp_path):
-    with tarfile.open(built(sources, tmp_path, "sdist", 0o022)) as tar:
+def test_whoever_has_the_source_alone_has_what_tells_how_safe_it_is(first_builds):
+    with tarfile.open(first_builds["sdist"]) as tar:
         names = {name.partition("/")[2] for name in tar.getnames()}
     assert {"SECURITY.md", "requirements-dev.txt", "LICENSE", "Makefile", "pyproject.toml"} <= names
     assert "tests/test_reproducible.py" in names

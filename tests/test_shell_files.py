@@ -31,8 +31,15 @@ def test_the_shell_files_are_found():
     assert {ROOT / "tests/lab/halab", ROOT / "tests/lab/agents/Stateful"} <= set(SHELL_FILES)
 
 
+def as_case(path):
+    """The many scenarios of the labs are left to a complete run."""
+    name = path.relative_to(ROOT).as_posix()
+    is_scenario = name.startswith(("benchmarks/incidents/rounds/", "tests/lab/vm/"))
+    return pytest.param(path, id=name, marks=[pytest.mark.long] if is_scenario else [])
+
+
 @pytest.mark.shellcheck
-@pytest.mark.parametrize("path", SHELL_FILES, ids=lambda path: str(path.relative_to(ROOT)))
+@pytest.mark.parametrize("path", [*map(as_case, SHELL_FILES)])
 def test_shellcheck_finds_nothing(path):
     done = subprocess.run(["shellcheck", "--external-sources", path], check=False, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout

@@ -87,6 +87,7 @@ def test_each_further_failure_takes_the_same_work(kind, most, tmp_path):
     assert 100 < (many.total() - few.total()) / 90 <= most
 
 
+@pytest.mark.long
 def test_a_failure_in_a_busy_syslog_takes_a_glance_at_the_lines_of_other_programs(tmp_path):
     def work(name, megabytes):
         return work_of_log("syslog", megabytes, tmp_path / name, cluster_lines=150 * megabytes, a_second=2)

@@ -33,6 +33,7 @@ def test_a_control_gets_no_untrue_alarm(name, field):
     assert will_fail(field / name) == CONTROLS[name]
 
 
+@pytest.mark.long
 def test_the_audit_of_each_hidden_fault_and_reference_says_what_it_must_and_nothing_that_it_must_not(field):
     """An expect.txt has lines `run WORDS`, `must REGEX` and `never REGEX`; wrapping does not count."""
     cases, wrong = sorted((field / "audit").glob("*/expect.txt")), []

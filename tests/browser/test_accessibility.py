@@ -79,9 +79,12 @@ def found_by_axe(browser):
     return browser.execute_async_script(RUN)
 
 
-def test_axe_finds_nothing_wrong(browser, address):
+def test_axe_finds_nothing_wrong_and_headings_tell_the_outline_of_the_page(browser, address):
     open_all(browser, address)
     assert found_by_axe(browser) == []
+    levels = [int(heading.tag_name[1]) for heading in found(browser, "h1, h2, h3, h4")]
+    assert levels[0] == 1
+    assert all(after - before <= 1 for before, after in pairwise(levels))
 
 
 def test_axe_finds_nothing_wrong_on_a_phone_in_the_dark(browser, pages):
@@ -158,10 +161,3 @@ def test_what_went_wrong_is_told_by_more_than_its_colour(browser, pages):
     assert all("✕" in chip.text for chip in found(browser, ".node .chip.bad"))
     letters = [letter.text for letter in found(browser, "#timeline .letter")]
     assert sorted(letters) == ["A", "B"]
-
-
-def test_headings_tell_the_outline_of_the_page(browser, address):
-    opened(browser, address)
-    levels = [int(heading.tag_name[1]) for heading in found(browser, "h1, h2, h3, h4")]
-    assert levels[0] == 1
-    assert all(after - before <= 1 for before, after in pairwise(levels))

@@ -19,8 +19,18 @@ def address(request, pages):
     return pages[request.param]
 
 
-def test_nothing_goes_wrong_and_nothing_is_fetched(browser, address):
+def test_a_page_is_sound(browser, address):
+    """One test, as to load a page costs more than to check it."""
     opened(browser, address)
+    assert_nothing_goes_wrong_and_nothing_is_fetched(browser, address)
+    assert_the_verdict_stands_in_the_first_screen(browser)
+    assert_every_control_has_a_name_and_every_table_a_caption(browser)
+    assert_no_page_is_wider_than_the_screen(browser)
+    resized(browser, 1366, 768)
+    assert_every_text_can_be_read_against_its_ground(browser)
+
+
+def assert_nothing_goes_wrong_and_nothing_is_fetched(browser, address):
     assert browser.get_log("browser") == []
     messages = [json.loads(entry["message"])["message"] for entry in browser.get_log("performance")]
     asked = [
@@ -28,6 +38,37 @@ def test_nothing_goes_wrong_and_nothing_is_fetched(browser, address):
     ]
     assert address in asked
     assert {url for url in asked if not url.startswith("data:")} == {address}
+
+
+def assert_the_verdict_stands_in_the_first_screen(browser):
+    box = browser.find_element(By.TAG_NAME, "h1").rect
+    assert box["y"] > 0
+    assert box["y"] + box["height"] < 768
+
+
+def assert_every_control_has_a_name_and_every_table_a_caption(browser):
+    unnamed = browser.execute_script(
+        "return [...document.querySelectorAll('button, input, select, a')]"
+        ".filter((it) => !(it.textContent.trim() || it.ariaLabel || (it.labels && it.labels.length)))"
+        ".map((it) => it.outerHTML)"
+    )
+    assert unnamed == []
+    tables = found(browser, "table")
+    assert [len(table.find_elements(By.TAG_NAME, "caption")) for table in tables] == [1] * len(tables)
+    assert browser.execute_script("return document.documentElement.lang") == "en"
+
+
+def assert_no_page_is_wider_than_the_screen(browser):
+    for width in (1366, 1024, 760, 390, 320):
+        resized(browser, width)
+        assert browser.execute_script("return document.documentElement.scrollWidth") <= width
+
+
+def assert_every_text_can_be_read_against_its_ground(browser):
+    browser.execute_script("document.querySelectorAll('details').forEach((it) => (it.open = true))")
+    for scheme in ("light", "dark"):
+        media(browser, scheme)
+        assert browser.execute_script(CONTRAST) == []
 
 
 def test_the_policy_holds_against_a_script_that_got_in(browser, pages, unasked_server):
@@ -53,13 +94,6 @@ def test_hostile_lines_do_nothing(browser, pages):
     assert any("\\u202etxt.exe" in line for line in lines(browser))
 
 
-def test_the_verdict_stands_in_the_first_screen(browser, address):
-    browser.get(address)
-    box = browser.find_element(By.TAG_NAME, "h1").rect
-    assert box["y"] > 0
-    assert box["y"] + box["height"] < 768
-
-
 def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, pages):
     screen(browser, 1400, 900)
     browser.get(pages["demo nic"])
@@ -69,26 +103,11 @@ def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, 
     assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
 
 
-def test_no_page_is_wider_than_the_screen(browser, address):
-    opened(browser, address)
-    for width in (1366, 1024, 760, 390, 320):
-        resized(browser, width)
-        assert browser.execute_script("return document.documentElement.scrollWidth") <= width
-
-
 def test_on_a_phone_every_cell_names_its_column(browser, pages):
     screen(browser, 390, 844)
     browser.get(pages["one failed start"])
     script = "return [...document.querySelectorAll('.stack td')].map((td) => getComputedStyle(td, '::before').content)"
     assert set(browser.execute_script(script)) >= {'"Resource"', '"Exit reason"', '"File"'}
-
-
-def test_every_text_can_be_read_against_its_ground(browser, address):
-    browser.get(address)
-    browser.execute_script("document.querySelectorAll('details').forEach((it) => (it.open = true))")
-    for scheme in ("light", "dark"):
-        media(browser, scheme)
-        assert browser.execute_script(CONTRAST) == []
 
 
 def test_the_dark_page_is_dark_and_paper_is_light(browser, pages):
@@ -98,19 +117,6 @@ def test_the_dark_page_is_dark_and_paper_is_light(browser, pages):
     assert browser.execute_script(ground) == "rgb(19, 23, 26)"
     media(browser, "dark", "print")
     assert browser.execute_script(ground) == "rgb(255, 255, 255)"
-
-
-def test_every_control_has_a_name_and_every_table_a_caption(browser, address):
-    browser.get(address)
-    unnamed = browser.execute_script(
-        "return [...document.querySelectorAll('button, input, select, a')]"
-        ".filter((it) => !(it.textContent.trim() || it.ariaLabel || (it.labels && it.labels.length)))"
-        ".map((it) => it.outerHTML)"
-    )
-    assert unnamed == []
-    tables = found(browser, "table")
-    assert [len(table.find_elements(By.TAG_NAME, "caption")) for table in tables] == [1] * len(tables)
-    assert browser.execute_script("return document.documentElement.lang") == "en"
 
 
 def test_the_page_can_be_walked_with_the_keyboard(browser, pages):

@@ -52,6 +52,7 @@ def test_a_command_that_works_goes_on_past_its_limit_but_not_for_ever(shell, run
     [({}, "timed-out"), ({"before": "measure_pace() { pace=30; }"}, "0"), ({"item_timeout_s": 300}, "0")],
     ids=["as it is", "on a slow node", "with --item-timeout"],
 )
+@pytest.mark.long
 def test_a_command_that_waits_gets_more_time_on_a_slow_node_and_on_request(settings, status, run):
     came, _ = run(["dash"], taking(Item("a.txt", "sleep 8", limit_s=1), **settings))
     assert statuses(came) == {"a.txt": status}

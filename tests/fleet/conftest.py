@@ -12,16 +12,16 @@ DEMO = ROOT / "ha_report/demo/nic"
 BENCH = runpy.run_path(str(ROOT / "benchmarks/fleet.py"))
 
 
+def bundle_in(folder, name, cluster="shop", day=date(2026, 10, 5), nodes=("shop1", "shop2"), capture=DEMO):
+    """Write a bundle of the sample incident, for a cluster of its own."""
+    dest = folder / name
+    BENCH["bundle_of"](capture, dest, cluster, {"node01": nodes[0], "node02": nodes[1]}, day)
+    return dest
+
+
 @pytest.fixture
 def write_bundle(tmp_path):
-    """Return a function that writes a bundle of the sample incident, for a cluster of its own."""
-
-    def write(name, cluster="shop", day=date(2026, 10, 5), nodes=("shop1", "shop2"), capture=DEMO):
-        dest = tmp_path / name
-        BENCH["bundle_of"](capture, dest, cluster, {"node01": nodes[0], "node02": nodes[1]}, day)
-        return dest
-
-    return write
+    return partial(bundle_in, tmp_path)
 
 
 @pytest.fixture

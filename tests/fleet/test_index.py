@@ -38,10 +38,10 @@ def test_a_bundle_becomes_rows_of_every_table(tmp_path, write_bundle):
     assert "shop1/corosync.conf" in {row["path"] for row in read(tmp_path / "index", "inputs")}
 
 
-@pytest.mark.parametrize("table", TABLES)
-def test_the_files_have_the_columns_that_the_rows_say(tmp_path, write_bundle, table):
+def test_the_files_have_the_columns_that_the_rows_say(tmp_path, write_bundle):
     index(tmp_path / "index", write_bundle("one"))
-    assert pq.read_schema(rows_file(tmp_path / "index", table, "shop", "2026-10")).equals(arrow_schema(TABLES[table]))
+    for table, row in TABLES.items():
+        assert pq.read_schema(rows_file(tmp_path / "index", table, "shop", "2026-10")).equals(arrow_schema(row)), table
 
 
 def test_pandas_reads_the_dataset_with_its_partitions(tmp_path, write_bundle):

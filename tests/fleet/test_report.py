@@ -5,6 +5,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from tests.fleet.conftest import bundle_in
 from tests.fleet.indexing import index
 from tests.reports.parsed_page import Page
 
@@ -21,14 +22,18 @@ def words(page):
     return " ".join(page.texts.values())
 
 
-@pytest.fixture
-def made(tmp_path, write_bundle):
-    """An index of two clusters, and a broken bundle."""
-    write_bundle("bundles/shop", day=date(2026, 9, 11))
-    write_bundle("bundles/bank", cluster="bank", nodes=("bank1", "bank2"))
-    (tmp_path / "bundles/broken.tar.gz").write_bytes(b"\x1f\x8b broken")
-    index(tmp_path / "index", tmp_path / "bundles")
-    return tmp_path / "index"
+def index_in(folder):
+    """Return an index of two clusters, and a broken bundle."""
+    bundle_in(folder, "bundles/shop", day=date(2026, 9, 11))
+    bundle_in(folder, "bundles/bank", cluster="bank", nodes=("bank1", "bank2"))
+    (folder / "bundles/broken.tar.gz").write_bytes(b"\x1f\x8b broken")
+    index(folder / "index", folder / "bundles")
+    return folder / "index"
+
+
+@pytest.fixture(scope="module")
+def made(tmp_path_factory):
+    return index_in(tmp_path_factory.mktemp("fleet"))
 
 
 def test_the_page_tells_the_worst_clusters_with_their_own_reports(tmp_path, made):
@@ -81,7 +86,8 @@ def test_hostile_names_are_text(tmp_path, write_bundle):
     assert [path.name for path in (tmp_path / "page/clusters").iterdir()] == ["1-img-src-x-onerror-alert-1"]
 
 
-def test_a_bundle_that_is_gone_leaves_a_note(tmp_path, made):
+def test_a_bundle_that_is_gone_leaves_a_note(tmp_path):
+    made = index_in(tmp_path)
     (tmp_path / "bundles/bank").rename(tmp_path / "away")
     assert report(made, tmp_path / "page").exit_code == 0
     assert "none: its bundle is not there any more" in (tmp_path / "page/index.html").read_text()
@@ -95,7 +101,7 @@ def test_only_its_own_page_is_replaced_and_only_when_told(tmp_path, made):
     assert report(made, tmp_path / "page", "--reports", "0").exit_code == 0
     assert report(made, tmp_path / "page", "--reports", "0").exit_code == 1
     assert report(made, tmp_path / "page", "--reports", "0", "--force").exit_code == 0
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["bundles", "index", "mine", "page"]
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["mine", "page"]
 
 
 def test_an_index_without_failures_says_so(tmp_path):

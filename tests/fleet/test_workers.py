@@ -21,6 +21,7 @@ from ha_report.fleet.index import opened_for_writing
 from ha_report.fleet.query import ready_queries
 from ha_report.fleet.workers import batch_size
 from tests.fleet.indexing import files_of, index, sql
+from tests.fleet.test_query import query
 
 pytestmark = pytest.mark.long
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -77,11 +78,7 @@ def bundles(tmp_path, write_bundle):
 def answers(folder):
     """Return what every ready-made question gives, in the bytes that a user gets."""
     example = {"similar": ["b00"]}
-    return {
-        name: ha_report("fleet", "query", folder, name, *example.get(name, []), "--format", form).stdout
-        for name in ready_queries()
-        for form in ("json",)
-    }
+    return {name: query(folder, name, *example.get(name, []), "--format", "json") for name in ready_queries()}
 
 
 def test_two_workers_of_which_one_is_killed_half_way_give_what_one_process_gives(tmp_path, bundles, scheduler):

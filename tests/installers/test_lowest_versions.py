@@ -15,6 +15,12 @@ from tests.conftest import ROOT
 pytestmark = pytest.mark.long
 OLDEST = re.search(r'requires-python = ">=([\d.]+)"', (ROOT / "pyproject.toml").read_text())[1]
 UV = [sys.executable, "-m", "uv", "--quiet"]
+ASK_EACH = """
+import sys
+from ha_report.commands.main import main
+for name in sys.argv[1:]:
+    assert not main(["fleet", "query", "index", name], standalone_mode=False)
+"""
 
 
 def run(*command, **options):
@@ -73,6 +79,7 @@ def test_the_commands_work(lowest, command, printed):
     assert printed in lowest("ha-report", *command.split())
 
 
+@pytest.mark.usefixtures("no_pcs")
 def test_a_bundle_is_gathered_and_its_archive_is_read(lowest):
     log = "bundles/nic/node02/pacemaker.log"
     where = lowest("python", "-c", f"import os; os.utime({log!r}); print(os.path.abspath({log!r}))").strip()
@@ -89,8 +96,7 @@ def test_load_gives_tables(lowest):
 
 def test_a_fleet_is_indexed_asked_and_reported_on(lowest):
     lowest("ha-report", "fleet", "index", "bundles", "--into", "index")
-    for name in ready_queries().keys() - {"similar"}:
-        lowest("ha-report", "fleet", "query", "index", name)
+    lowest("python", "-c", ASK_EACH, *ready_queries().keys() - {"similar"})
     lowest("ha-report", "fleet", "query", "index", "similar", "nic")
     filters = ["--cluster", "*", "--agent", "IPaddr2", "--from", "2000-01-01"]
     assert json.loads(lowest("ha-report", "fleet", "query", "index", "by-agent", *filters, "--format", "json"))

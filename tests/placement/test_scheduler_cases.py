@@ -155,7 +155,7 @@ def test_all_cases_are_compared(scheduler_cases):
 
 
 @pytest.mark.parametrize("number", range(CASES))
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_scores_moves_promotions_and_fencings_are_those_of_pacemaker(scheduler_cases, number):
     name, files = cases_in(scheduler_cases)[number]
     moment, assigner = evaluate(xml_tree.parse(files[".xml"]).root, TIMES.get(name))

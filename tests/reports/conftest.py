@@ -1,5 +1,7 @@
 """Every kind of incident as a report, for what must hold of any."""
 
+from functools import cache
+
 import pytest
 
 from reports.build_report import build_report
@@ -21,22 +23,43 @@ SAMPLES = {
 }
 
 
+# pytest keeps a fixture only for its latest parameter, and each file of tests goes through all of them.
+@cache
+def sample_named(name):
+    return SAMPLES[name]()
+
+
+@cache
+def report_on(name):
+    return build_report(*sample_named(name), version=VERSION)
+
+
+@cache
+def html_of(name):
+    return render(report_on(name))
+
+
 @pytest.fixture(scope="session", params=SAMPLES)
-def sample(request):
+def sample_name(request):
+    return request.param
+
+
+@pytest.fixture(scope="session")
+def sample(sample_name):
     """Each incident with its findings, in turn."""
-    return SAMPLES[request.param]()
+    return sample_named(sample_name)
 
 
 @pytest.fixture(scope="session")
-def report(sample):
+def report(sample_name):
     """Each incident as a report, in turn."""
-    return build_report(*sample, version=VERSION)
+    return report_on(sample_name)
 
 
 @pytest.fixture(scope="session")
-def html(report):
+def html(sample_name):
     """The page of each incident, in turn."""
-    return render(report)
+    return html_of(sample_name)
 
 
 @pytest.fixture(scope="session")

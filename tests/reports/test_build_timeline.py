@@ -61,6 +61,7 @@ def test_a_small_cluster_in_which_nothing_happened_is_not_folded():
 
 
 @pytest.mark.parametrize(("nodes", "resources", "days"), [(2, 3, 1), (32, 200, 2), (32, 200, 90)])
+@pytest.mark.long
 def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
     made = timeline_of(months(nodes, resources, days, events=10_000))
     lanes = list(with_members(made.lanes))

@@ -126,7 +126,7 @@ def is_sentence(node):
 
 
 @pytest.mark.parametrize("path", RULES, ids=lambda path: path.stem)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_all_that_a_rule_says_can_be_said_in_another_language(path):
     assert list(unspoken(path)) == []
 

@@ -24,7 +24,7 @@ def problems(folder, *lines):
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_the_example_of_a_row_is_a_finding_of_that_row_alone(row, tmp_path):
     found = problems(tmp_path, *[row.examples[0]] * row.least)
     assert [finding.symptom for finding in found] == [row.id]
@@ -32,7 +32,7 @@ def test_the_example_of_a_row_is_a_finding_of_that_row_alone(row, tmp_path):
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_the_message_is_enough_where_the_line_was_copied_without_its_header(row, tmp_path):
     line = LineReader().read(row.examples[0])
     message = f"{line.level}: {line.message}" if line.level else line.message

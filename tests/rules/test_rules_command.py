@@ -33,7 +33,7 @@ def test_all_symptoms_are_listed_behind_the_rules():
 
 
 @pytest.mark.parametrize("row", SYMPTOMS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(row):
     output = ran(row.id).output
     assert output.startswith(f"{row.id}\n")

@@ -49,7 +49,7 @@ def changed(folder, change):
 
 
 @pytest.mark.parametrize("row", [row for row in symptoms() if not (SYMPTOMS / row.id).is_dir()], ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_path):
     """All that people paste is often this one line."""
     (tmp_path / "messages").write_text(f"{row.examples[0]}\n")
@@ -197,7 +197,7 @@ def test_what_only_looks_like_it_is_not(case):
 
 
 @pytest.mark.parametrize("case", [case for case in FIRST if case.parent.name not in NO_OPERATION], ids=name_of)
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
     def succeeded(line):
         for failed, well in FAILED:
@@ -212,7 +212,7 @@ def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
 @pytest.mark.parametrize(
     "case", [case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], ids=name_of
 )
-@pytest.mark.sample(quick=0.25)
+@pytest.mark.sample(quick=0.1)
 def test_the_same_words_of_another_agent_are_none(case):
     """That is an agent with rows of its own: one of an unknown name may be a copy."""
     [row] = [row for row in symptoms() if row.id == case.parent.name]

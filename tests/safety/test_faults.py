@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).parent))
 import faults
 from standing import check, nothing_leaked
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("no_pcs")]
 ROOT = Path(__file__).resolve().parents[2]
 RUNS = int(os.environ.get("HA_REPORT_FAULTS", "2"))
 RUN = "from ha_report.commands.main import main; main()"
@@ -98,7 +98,8 @@ NAMES = ["redact", "redact to an archive", "collect", "analyze"]
 
 def moments(name, here):
     """Return how long a run takes, measured, and random moments in it."""
-    write_log(here, 3000)  # so that the work outweighs the start
+    if name != "collect":
+        write_log(here, 3000)  # so that the work outweighs the start
     begin = time.monotonic()
     status, said = run(name, here)
     assert status == 0, said

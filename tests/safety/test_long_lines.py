@@ -70,6 +70,7 @@ def test_no_row_takes_long_for_blanks_wherever_they_stand():
     assert slow == {}
 
 
+@pytest.mark.long
 def test_a_search_that_tries_each_start_is_noticed_and_a_slow_even_one_is_not():
     # A busy machine can slow the short search down, which then looks even.
     assert any(holds_up(re.compile(r"\w+!").search, between("", "a"), SAID, above=0) for _ in range(5))

@@ -152,6 +152,7 @@ def test_of_strangers_bundles_nothing_is_masked_that_the_diagnosis_needs(corpus,
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("no_pcs")
 def test_collect_leaves_not_one_secret_on_the_disk(each, tmp_path, monkeypatch):
     """Every file of the bundle is a log of the node; the CIB comes from its cluster."""
     (tmp_path / "bin").mkdir()
