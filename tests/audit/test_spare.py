@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.incident.audit_result import Start
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
+from tests.rules.two_nodes import mounts
 
 UNIT = service(agent="shop").replace('class="ocf" provider="heartbeat"', 'class="systemd"')
 GROUP = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{service("ip", "IPaddr2", ip="192.0.2.50")}{UNIT}</group>'
@@ -23,8 +24,10 @@ KEY, LOGS = path("/etc/shop.key", owner="shop"), path("/var/log/shop", "drwxr-xr
 CERTIFICATE = path("/etc/shop.crt", checksum="c")
 NEEDS = (
     "program /usr/bin/shop, file /etc/shop.conf, file /etc/shop.key, file /etc/shop.crt, file /var/log/shop, "
-    "file /etc/shop.d/x.conf, user shop, acl /etc/shop.key, host ledger:5432"
+    "file /etc/shop.d/x.conf, user shop, acl /etc/shop.key, host ledger:5432, "
+    "certificate 9000000000 /etc/shop.crt, certified 77 /etc/shop.crt, key 77 /etc/shop.key"
 )
+LOG_MOUNT = "/dev/sda3 /var/log/shop ext4 rw 0 0\n"
 
 
 def files_of(number):
@@ -35,7 +38,12 @@ def files_of(number):
         "service_config.txt": f"# ha-report: service-config\n==> /etc/shop.conf\nname = node0{number}\nworkers = 4\n\n",
         "agents.txt": "# ha-report: agents\nsystemd:shop installed\n",
         "accounts.txt": "# ha-report: accounts\nshop\tuid=900(shop) gid=800(shop) groups=800(shop),103(ssl-cert)\n",
-        "sysctl.txt": "# ha-report: sysctl\nnet.ipv4.ip_nonlocal_bind = 1\nvm.swappiness = 10\n",
+        "sysctl.txt": "# ha-report: sysctl\nnet.ipv4.ip_nonlocal_bind = 1\nvm.swappiness = 10\nnet.ipv4.ip_unprivileged_port_start = 0\n",
+        "versions.txt": "coreutils\t9.1-1\ncorosync\t3.1.7-1\npacemaker\t2.1.5-1\nresource-agents\t1:4.12.0-2\ntools\t2.0-1\n",
+        "disks.txt": mounts("ro").replace("/opt", "/usr") + LOG_MOUNT,
+        "security.txt": "# ha-report: security\nSELinux status: enabled\nCurrent mode: permissive\n"
+        "apparmor module is loaded.\nshop (complain)\n/usr/bin/man (complain)\n",
+        "syslog": f"2026-11-23T12:00:00+00:00 node0{number} pacemakerd[5]: notice: Starting Pacemaker 2.1.5\n",
         "units.txt": "# ha-report: units\nId=shop.service\nLoadState=loaded\nProtectSystem=no\n",
         "hosts": "127.0.0.1 localhost\n198.51.100.9 ledger\n",
         "ip_addr.txt": addresses(eth0=f"192.0.2.{number}/24"),
@@ -68,22 +76,36 @@ STALE = {
     "a sandbox": ([("units.txt", "=no", "=strict")], "at risk.*ProtectSystem is strict on node02"),
     "no carrier": ([("ip_addr.txt", "UP,LOWER_UP", "UP,NO-CARRIER")], "at risk.*eth0 of node02 has no carrier"),
     "a port in use": ([("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("java", 9))], "will fail.*java .pid 9. is using port 8080"),
+    "a port of an unknown process": ([("sockets.txt", SOCKETS, SOCKETS + "tcp LISTEN 0 9 0.0.0.0:8080 0.0.0.0:*\n")], "at risk.*another process is using port 8080"),
     "a socket unit": ([("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("systemd", 1))], "at risk.*systemd .pid 1. is using port 8080"),
     "no ACL": ([("needs.txt", "acl\tapp\t/etc/shop.key\n", "")], "at risk.*shop.key has an access control list on node01, but not"),
     "a closed port": ([("firewall.txt", "8080", "22")], "at risk.*no rule accepts 8080"),
     "no name": ([("hosts", "ledger", "other")], "at risk.*ledger is in /etc/hosts on node01"),
     "an old address": ([("hosts", "100.9", "100.8")], "at risk.*gives ledger the address 198.51.100.8 on node02"),
     "no route": ([("ip_route.txt", "198.51.100.0/24", "203.0.113.0/24")], "at risk.*node01 has a route to 198.51.100.0/24"),
+    "a further line": ([EDITED, ("service_config.txt", "= 4", "= 4\ndebug = on")], 'at risk.*"debug = on" on node02, but not on node01'),
+    "a key of another certificate": ([("needs.txt", "77 /etc/shop.key", "78 /etc/shop.key")], "at risk.*/etc/shop.crt does not match the key /etc/shop.key"),
+    "an old certificate": ([("needs.txt", "9000000000", "1700000000")], "at risk.*/etc/shop.crt on node02 expired at 2023-11-14"),
+    "a read-only mount": ([("disks.txt", "shop ext4 rw", "shop ext4 ro")], "at risk.*/var/log/shop is mounted with the option ro on node02, but not on node01"),
+    "a noexec mount": ([("disks.txt", "ext4 ro", "ext4 ro,noexec")], "at risk.*/usr is mounted with the option noexec on node02"),
+    "no mount": ([("disks.txt", LOG_MOUNT, "")], "at risk.*/var/log/shop is mounted on node01, but not on node02"),
+    "no mount on a read-only root": ([("disks.txt", LOG_MOUNT, ""), ("disks.txt", "rw", "ro")], "at risk.*/var/log/shop is mounted on node01"),
+    "a full disk": ([("disks.txt", "8G 12%", "0 100%")], "at risk.*df shows that / is full on node02"),
+    "another MTU": ([("ip_addr.txt", "mtu 1500", "mtu 1400")], "at risk.*MTU of eth0 is 1400 on node02, and 1500 on node01"),
+    "a rule against the port": ([("firewall.txt", "8080 accept", "8080 drop")], 'at risk.*has the rule ".*tcp dport 8080 drop"'),
+    "a privileged port": ([("sysctl.txt", "start = 0", "start = 9000")], "at risk.*port_start is 9000 on node02"),
+    "SELinux": ([("security.txt", "permissive", "enforcing")], "at risk.*SELinux is enforcing on node02, and permissive on node01"),
+    "AppArmor": ([("security.txt", "shop (complain)", "shop (enforce)")], "at risk.*AppArmor shop is enforce on node02"),
 }  # fmt: skip
 
 
-def rehearsal_with(folder, *changes):
+def rehearsal_with(folder, *changes, home=HOME):
     spare = files_of(2)
     for name, old, new in changes:
         assert old in spare[name]
         spare[name] = spare[name].replace(old, new)
     files = {
-        f"{node}/{name}": text for node, own in (("node01", HOME), ("node02", spare)) for name, text in own.items()
+        f"{node}/{name}": text for node, own in (("node01", home), ("node02", spare)) for name, text in own.items()
     }
     return rehearsed(folder, CIB, files)
 
@@ -120,5 +142,59 @@ def test_what_differs_on_purpose_is_no_problem(tmp_path):
     own_pair = OTHER_KEY, ("paths.txt", "a-c", "a-d")
     tuning = ("sysctl.txt", "swappiness = 10", "swappiness = 60")
     elsewhere = ("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("java", 9).replace("8080", "8081"))
-    found = rehearsal_with(tmp_path, EDITED, *own_pair, tuning, elsewhere)
+    low_ports = ("sysctl.txt", "start = 0", "start = 1024")
+    other_profile = ("security.txt", "man (complain)", "man (enforce)")
+    own_address = ("hosts", "198.51.100.9", "192.0.2.2")
+    found = rehearsal_with(tmp_path, EDITED, *own_pair, tuning, elsewhere, low_ports, other_profile, own_address)
     assert (told(found), found.scenarios[0].fates[0].start) == ([], Start.NO_OBSTACLE)
+
+
+@pytest.mark.parametrize(("mode", "has_denials"), [("permissive", True), ("disabled", False)])
+def test_denials_are_looked_for_only_where_they_are_logged(tmp_path, mode, has_denials):
+    home = HOME | {"security.txt": HOME["security.txt"].replace("permissive", mode)}
+    (problem,) = rehearsal_with(tmp_path, *STALE["SELinux"][0], home=home).problems
+    assert ("Look for denials on node01" in " ".join(problem.fix)) is has_denials
+
+
+def test_a_missing_program_may_be_of_the_one_package_that_is_missing(tmp_path):
+    found = told(rehearsal_with(tmp_path, *STALE["no program"][0], ("versions.txt", "tools\t2.0-1\n", "")))
+    assert "a package that node01 has and node02 does not: tools" in " ".join(found)
+
+
+@pytest.mark.parametrize("name", ["/etc/shop.d/node01.conf", "/run/shop.pid", "/var/log/shop/a.log"])
+def test_a_file_of_one_node_or_that_the_service_makes_is_not_missing(tmp_path, name):
+    more = {"needs.txt": f"file\tapp\t{name}\n", "paths.txt": path(name)}
+    home = HOME | {file: HOME[file] + text for file, text in more.items()}
+    assert told(rehearsal_with(tmp_path, ("paths.txt", LOGS, f"{LOGS}missing\t{name}\n"), home=home)) == []
+
+
+@pytest.mark.parametrize(("written", "is_named"), [(1, True), (1795435300, False)])
+def test_data_is_missing_only_if_it_is_older_than_the_start(tmp_path, written, is_named):
+    name = "/var/lib/shop/index"
+    more = {
+        "needs.txt": f"file\tapp\t{name}\n",
+        "paths.txt": path(name).replace("\t1\t1\t", f"\t{written}\t{written}\t"),
+    }
+    more["syslog"] = (
+        "2026-11-23T12:00:01+00:00 node01 pacemaker-controld[9]: notice: Result of start operation for app on node01: ok\n"
+    )
+    home = HOME | {file: HOME[file] + text for file, text in more.items()}
+    found = told(rehearsal_with(tmp_path, ("paths.txt", LOGS, f"{LOGS}missing\t{name}\n"), home=home))
+    assert [f"node01 has {name}" in problem for problem in found] == [True] * is_named
+
+
+@pytest.mark.parametrize(("mode", "is_named"), [("-rw-------", True), ("-rw-rw-r--", False)])
+def test_without_a_known_account_only_a_narrower_mode_is_named(tmp_path, mode, is_named):
+    changes = ("accounts.txt", "shop\t", "other\t"), ("paths.txt", CONFIG, path("/etc/shop.conf", mode))
+    found = told(rehearsal_with(tmp_path, *changes))
+    assert ["/etc/shop.conf is root:root 600 on node02" in problem for problem in found] == [True] * is_named
+
+
+def test_a_disk_that_the_spare_lacks_is_attached_and_not_copied(tmp_path):
+    files = {
+        "node01/paths.txt": "# ha-report: paths\n" + path("/dev/sdb", "brw-rw----"),
+        "node02/paths.txt": "# ha-report: paths\nmissing\t/dev/sdb\n",
+    }
+    text = cib(service("app", "Filesystem", device="/dev/sdb", directory="/srv/data"))
+    (problem,) = rehearsed(tmp_path, text, files).problems
+    assert problem.fix[0] == "Attach the disk to node02, under the name /dev/sdb."

@@ -38,6 +38,7 @@ SHUTDOWN = """\
 LEFT = "02:01:37 pacemaker-controld[95]: notice: Node node02 state is now lost\n"
 NO_DISK = "02:01:25 sbd[60]: /dev/sdb:  warning: open_device: Opening device /dev/sdb failed.\n"
 NO_QUORUM = "02:01:26 sbd[61]: pcmk:  warning: set_servant_health: Quorum lost\n"
+HUNG = "02:01:26 sbd[59]:  warning: inquisitor_child: Servant cluster is outdated (age: 6)\n"
 RESET = "02:01:30 sbd[59]:    emerg: do_exit: Rebooting system: reboot\n"
 UNITS = "# ha-report: unit-files\ncorosync.service {} enabled\npacemaker.service {} enabled\n"
 DUMP = "# ha-report: crash\n# written at {}\n[ 86.1] RIP: 0010:demo_poll+0x2a/0x90 [demo]\n[ 86.2] Kernel panic - not syncing: Fatal exception\n"
@@ -99,6 +100,7 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
         (NO_DISK + RESET, "lost its disk"),
         (NO_DISK + NO_QUORUM, "lost its disk"),
         (NO_QUORUM + RESET, "lost its quorum"),
+        (HUNG + RESET, "corosync did not respond"),
     ],
 )
 @pytest.mark.parametrize("peer", [PEER + LOST, ""], ids=["seen by its peer", "alone"])
@@ -117,6 +119,13 @@ def test_a_saved_panic_is_the_cause(read):
     first = findings_of(read(RUNNING + BOOT, crash=DUMP.format("2026-11-23T02:02:00+0000")))[0]
     assert "its kernel panicked (Fatal exception)" in first.title
     assert "module demo" in first.cause
+
+
+def test_a_panic_on_request_is_not_sent_to_the_vendor(read):
+    dump = DUMP.format("2026-11-23T02:02:00+0000").replace("Fatal exception", "sysrq triggered crash")
+    first = findings_of(read(RUNNING + BOOT, crash=dump))[0]
+    assert "crashed it on purpose" in first.cause
+    assert first.remedy[0] == "Find out who was working on node02 at that time."
 
 
 def test_a_panic_of_another_day_is_not(read):
@@ -170,6 +179,17 @@ def test_the_list_of_boots_shows_the_boot_of_a_machine_without_a_kernel_log(read
     )
     incident = read(RUNNING + "02:03:00 systemd-journald[24]: Journal started\n", boots=listed)
     assert ending(incident).how is Ending.ABRUPT
+
+
+def test_a_boot_without_the_lines_before_it_is_not_called_a_crash(read):
+    peer = PEER + "02:00:02 pacemaker-controld[95]: notice: Node node02 state is now member\n"
+    (finding,) = (each for each in findings_of(read(BOOT, peer)) if "rebooted" in each.title)
+    assert (finding.severity, finding.title) == (
+        "warning",
+        "node02 rebooted at 02:03:00 while it was running the cluster",
+    )
+    assert "do not have its last lines" in finding.cause
+    assert finding.remedy[0].startswith("Find out what happened to node02 just before 02:03:00")
 
 
 def test_a_restart_of_the_journal_is_no_boot(read):

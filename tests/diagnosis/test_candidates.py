@@ -136,6 +136,13 @@ def test_a_cause_against_which_a_fact_speaks_is_ruled_out(found, more, before, f
     assert finding.remedy[1] == "$ namei -l /srv/mysql"
 
 
+@pytest.mark.parametrize(("operation", "more"), [("probe", ""), ("start", "order o Mandatory: fs db\n")])
+def test_a_missing_constraint_is_not_blamed_for_a_probe_or_without_the_runs_of_the_provider(found, operation, more):
+    finding = found(failed("mysql", NO_DATA, operation=operation), crm=RESOURCES + more + PROPERTIES)
+    assert "the cluster starts db" not in finding.title
+    assert not any(step.startswith("$ crm configure") and "fs" in step.split() for step in finding.remedy)
+
+
 def test_a_part_of_a_configuration_confirms_no_missing_constraint(found):
     finding = found(failed("mysql", NO_DATA), crm=RESOURCES)
     assert "the cluster starts db" in said(finding, Aspect.OPEN)
@@ -167,6 +174,13 @@ def test_systemd_starts_the_server_at_boot(found, state, is_cause):
     log = failed("galera", "master galera instance started outside of the cluster's control")
     finding = found(log, a=f"# ha-report: unit-files\nmariadb.service {state}\nmysqld-exporter.service enabled\n")
     assert ("$ systemctl disable mariadb.service" in finding.remedy) is is_cause
+
+
+@pytest.mark.parametrize(("more", "is_cause"), [("", True), ("postgresql@.service indirect\n", False)])
+def test_the_unit_of_postgresql_that_debian_always_enables_is_not_blamed(found, more, is_cause):
+    log = failed("pgsql", 'FATAL:  lock file "postmaster.pid" already exists')
+    finding = found(log, a=f"# ha-report: unit-files\npostgresql.service enabled\n{more}")
+    assert ("$ systemctl disable postgresql.service" in finding.remedy) is is_cause
 
 
 @pytest.mark.parametrize(("name", "is_cause"), [("state", True), ("other", False)])

@@ -30,6 +30,20 @@ def test_the_differing_line_that_the_message_names_is_the_cause(tmp_path):
     assert finding.remedy[0] == 'Change line 2 of /etc/shop/shop.conf on blue to "pool_size 10", as on red.'
 
 
+@pytest.mark.parametrize(
+    ("red", "blue", "title", "step"),
+    [
+        ("a 1", "a 1\npool_size 9", 'has "pool_size 9", unlike on red', "Remove line 2 of /etc/shop/shop.conf on blue"),
+        ("a 1\npool_size 9", "a 1", 'lacks "pool_size 9"', 'Add "pool_size 9" to /etc/shop/shop.conf on blue'),
+    ],
+)
+def test_a_line_that_only_one_node_has_is_removed_or_added(tmp_path, red, blue, title, step):
+    finding = first_finding(tmp_path, "pool_size is too small", red, blue)
+    assert finding.title.endswith(title)
+    assert f'"pool_size 9" on {"red" if "pool" in red else "blue"}, but not on' in finding.cause
+    assert finding.remedy[0].startswith(step)
+
+
 @pytest.mark.parametrize(("red", "blue"), [("name red", "name blue"), ("a 1\nb 2", "b  2\na 1")])
 def test_own_names_order_and_spacing_are_no_difference(tmp_path, red, blue):
     finding = first_finding(tmp_path, "licence has expired", red, blue)
@@ -203,3 +217,19 @@ def test_an_order_is_advised_only_if_the_present_owner_of_an_address_lacks_it(tm
     )
     assert said in finding.title + finding.cause
     assert any("Have vip start before shop" in step for step in finding.remedy) is not is_grouped
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "command"),
+    [("pool", None, "param shop delete pool"), ("password", "first", "set password VALUE")],
+)
+def test_a_changed_parameter_is_taken_back_without_showing_a_secret(tmp_path, name, before, command):
+    for epoch, value in ((1, before), (3000, "second")):
+        pair = f'<nvpair id="d" name="{name}" value="{value}"/>' if value else ""
+        inner = f'type="shop"><instance_attributes id="c">{pair}</instance_attributes></primitive>'
+        text = cib_with_address(epoch, "192.0.2.50", is_grouped=False).replace('type="shop"/>', inner)
+        (tmp_path / f"pe-input-{epoch}.xml").write_text(text.replace("1772445001", "1772445700"))
+    finding = on_one_node(tmp_path, restarted("giving up"))
+    assert f"its parameter {name} was changed" in finding.title
+    assert command in finding.remedy[1]
+    assert "first" not in finding.title + " ".join(finding.remedy[:2])

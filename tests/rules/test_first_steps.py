@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from tests.audit.clusters import ban, bundle, cib
+from tests.placement.cibs import ONLINE, history, operation, state
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy
 
 STATUS = """\
@@ -97,3 +99,13 @@ def test_a_failed_announcement_is_found_beside_another_error_of_the_same_second(
         f"{head}arping: socket: Operation not permitted\n{head}Could not send gratuitous arps: rc=2\n"
     )
     assert "ipaddr2-not-announced" in [finding.rule for finding in diagnosed(tmp_path)]
+
+
+@pytest.mark.parametrize(("failed_on", "is_offered"), [(["node01"], True), (["node01", "node02"], False)])
+def test_the_end_of_a_ban_is_offered_unless_the_start_failed_there_too(tmp_path, failed_on, is_offered):
+    failed, count = history("app", operation("app", "start", rc=1)), {"fail-count-app#start_0": "INFINITY"}
+    states = [state(node, ONLINE, failed, **count) for node in failed_on]
+    bundle(tmp_path, cib(constraints=ban("node02", name="cli-ban-app-on-node02"), states=states))
+    steps = " ".join(step for finding in diagnosed(tmp_path) for step in finding.workaround)
+    assert ("Remove the ban from node02" in steps) is is_offered
+    assert ("--clear" in steps) is is_offered

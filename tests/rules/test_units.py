@@ -7,71 +7,24 @@ from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
 from ha_report.times import utc
-from tests.rules.incidents import incident_of
-from tests.rules.safe_commands import harms_of
-from tests.rules.test_faults import paths
-
-CONFIGURATION = """node 1: node01
-node 2: node02
-primitive disk Filesystem params device="/dev/drbd0" directory="/srv/books" fstype=xfs
-primitive books systemd:books op stop timeout=20s interval=0
-property stonith-enabled=true
-"""
-UNIT, DROP_IN = "/etc/systemd/system/books.service", "/etc/systemd/system/books.service.d/site.conf"
-EXITED = "systemd[1]: books.service: Main process exited, code=exited, status={}"
-
-
-def line(second, text, node="node02", minute=5):
-    return f"2026-11-23T02:{minute:02}:{second:02}+00:00 {node} {text}\n"
-
-
-def result(second, operation, answer, node="node02", minute=5):
-    text = f"pacemaker-controld[9]:  notice: Result of {operation} operation for books on {node}: {answer}"
-    return line(second, text, node, minute)
-
-
-def failed_start(*said, node="node02"):
-    return "".join(line(28, text, node) for text in said) + result(30, "start", "error (failed)", node)
-
-
-def unit(drop_in="", properties=""):
-    return (
-        f"# ha-report: units\nId=books.service\nLoadState=loaded\nFragmentPath={UNIT}\n"
-        f"DropInPaths={DROP_IN if drop_in else ''}\n{properties}\n\n"
-        f"==> {UNIT}\n[Service]\nExecStart=/opt/books/ledgerd \\\n --quiet\n\n==> {DROP_IN}\n[Service]\n{drop_in}\n"
-    )
+from tests.rules.two_nodes import paths
+from tests.rules.two_units import (
+    DROP_IN,
+    EXITED,
+    STOPPING,
+    TIMED_OUT,
+    failed_start,
+    first_of,
+    line,
+    opener,
+    result,
+    step,
+)
 
 
 @pytest.fixture
 def bundle(tmp_path):
-    """Return the incident in which books ran on node01; the log, the drop-in and the further files are of node02."""
-
-    def opened(log, drop_in="", properties="", on_first="", **files):
-        ran = result(30, "start", "ok", "node01", 1) + result(30, "stop", "ok", "node01", 4)
-        texts = {
-            "node01": {"messages": ran + on_first, "units.txt": unit()},
-            "node02": {"messages": log, "units.txt": unit(drop_in, properties)}
-            | {name.replace("_", "."): text for name, text in files.items()},
-        }
-        for node, of_node in texts.items():
-            (tmp_path / node).mkdir()
-            for name, text in {"crm_configure.txt": CONFIGURATION, **of_node}.items():
-                (tmp_path / node / name).write_text(text)
-        return incident_of(tmp_path)
-
-    return opened
-
-
-def first_of(opened):
-    with opened as incident:
-        finding = findings_of(incident)[0]
-    assert list(harms_of(finding)) == []
-    return finding
-
-
-def step(name, status, error):
-    at_step = f"(ledgerd)[7]: books.service: Failed at step {name} spawning /opt/books/ledgerd: {error}"
-    return at_step, EXITED.format(f"{status}/{name}")
+    return opener(tmp_path)
 
 
 # The drop-in, the journal, words of the title, and words of a command.
@@ -109,13 +62,13 @@ SETTINGS = {
     ),
     "type": (
         "Type=notify",
-        ("systemd[1]: books.service: start operation timed out. Terminating.",),
+        (TIMED_OUT,),
         "Type=notify, but it never told systemd",
         "Type *=/d",
     ),
     "timeout": (
         "TimeoutStartSec=2",
-        ("systemd[1]: books.service: start operation timed out. Terminating.",),
+        (TIMED_OUT,),
         "not ready within TimeoutStartSec=2",
         "TimeoutStartSec *=/d",
     ),
@@ -131,6 +84,52 @@ SETTINGS = {
         "memory limit of books.service (MemoryMax=40M)",
         "MemoryMax *=/d",
     ),
+    "hidden directory": (
+        "ProtectHome=yes\nWorkingDirectory=/home/books",
+        step("CHDIR", 200, "Permission denied"),
+        "ProtectHome=yes hides /home/books",
+        "ProtectHome *=/d",
+    ),
+    "hidden program": (
+        "InaccessiblePaths=/opt",
+        step("EXEC", 203, "No such file or directory"),
+        "InaccessiblePaths=/opt hides /opt/books/ledgerd",
+        "InaccessiblePaths *=/d",
+    ),
+    "own directory": (
+        "StateDirectory=books",
+        step("STATE_DIRECTORY", 238, "File exists"),
+        "cannot apply StateDirectory=books: File exists",
+        "/var/lib/books",
+    ),
+    "file size": (
+        "LimitFSIZE=1M",
+        ("ledgerd[7]: error: write: File too large", EXITED.format("1/FAILURE")),
+        "the limit LimitFSIZE=1M",
+        "LimitFSIZE *=/d",
+    ),
+    "run time": (
+        "RuntimeMaxSec=1",
+        ("systemd[1]: books.service: Service reached runtime time limit. Stopping.",),
+        "stopped it after RuntimeMaxSec=1",
+        "RuntimeMaxSec *=/d",
+    ),
+    "notice of a child": (
+        "Type=notify",
+        (
+            "systemd[1]: books.service: Got notification message from PID 8, but reception only permitted for main PID 7",
+            TIMED_OUT,
+        ),
+        "ignores its report that it is ready",
+        "NotifyAccess=all",
+    ),
+    "foreground": ("Type=forking", (TIMED_OUT,), "Type=forking, but its program stays in the foreground", "Type *=/d"),
+    "slow command": (
+        "ExecStartPre=/bin/sleep 500",
+        (TIMED_OUT.replace("start", "start-pre"),),
+        "ExecStartPre=/bin/sleep 500 did not finish in time",
+        "ExecStartPre *=/d",
+    ),
 }
 
 
@@ -138,8 +137,9 @@ SETTINGS = {
 def test_the_setting_is_named_with_its_file_and_taken_back(bundle, drop_in, said, title, command):
     finding = first_of(bundle(failed_start(*said), drop_in))
     assert title in finding.title
-    assert f"{DROP_IN} sets {drop_in}" in finding.cause
-    assert f"node01 does not have {drop_in}" in finding.cause
+    setting = drop_in.splitlines()[0]
+    assert f"{DROP_IN} sets {setting}" in finding.cause
+    assert f"node01 does not have {setting}" in finding.cause
     assert any(command in each and each.node == "node02" for each in finding.remedy if each.startswith("$ "))
 
 
@@ -178,6 +178,11 @@ DENIALS = {
         "cannot bind to 0.0.0.0:8090",
         "semanage port -a -t http_port_t -p tcp 8090",
     ),
+    "connection": (
+        "avc:  denied  { name_connect } for dest=5432 scontext=u:r:httpd_t:s0 tcontext=u:r:postgresql_port_t:s0",
+        "cannot connect to 192.0.2.9:5432",
+        "setsebool -P httpd_can_network_connect on",
+    ),
 }
 
 
@@ -186,6 +191,20 @@ def test_a_denial_explains_the_error_beside_it(bundle, record, said, remedy):
     finding = first_of(bundle(failed_start(f"kernel: audit: {record}", f"ledgerd[7]: {said}: Permission denied")))
     assert finding.confidence == "certain"
     assert any(remedy in each for each in finding.remedy)
+
+
+@pytest.mark.parametrize(
+    ("record", "rule"),
+    [
+        ('operation="capable" capability=0 capname="chown"', "capability chown,"),
+        ('operation="create" family="inet" sock_type="stream" protocol=6 denied_mask="create"', "network inet stream,"),
+    ],
+)
+def test_what_apparmor_denies_without_a_path_gets_a_rule_of_its_kind(bundle, record, rule):
+    denial = f'kernel: audit: apparmor="DENIED" profile="/opt/books/ledgerd" comm="ledgerd" {record}'
+    finding = first_of(bundle(failed_start(denial, "ledgerd[7]: cannot set up: Permission denied")))
+    assert f'add "{rule}" to its profile' in finding.remedy[0]
+    assert "$ apparmor_parser --replace /etc/apparmor.d/opt.books.ledgerd" in finding.remedy
 
 
 @pytest.mark.parametrize("record", [DENIALS["parent folder"][0] + " permissive=1", DENIALS["port"][0]])
@@ -208,6 +227,20 @@ def test_a_disk_error_is_followed_over_lvm_and_drbd(bundle, disk, is_below):
     title = first_of(bundle(log, **stack)).title
     assert "/srv/books was shut down" in title
     assert (f"after I/O errors on {disk}" in title) is is_below
+
+
+@pytest.mark.parametrize(("disk", "is_below"), [("sdb", True), ("dm-3", True), ("sdc", False), ("dm-4", False)])
+def test_a_disk_error_is_followed_through_the_tree_of_lsblk(bundle, disk, is_below):
+    log = failed_start(
+        f"kernel: I/O error, dev {disk}, sector 2048", "ledgerd[7]: cannot write /srv/books/db: Input/output error"
+    )
+    tree = (
+        "$ lsblk\nNAME MAJ:MIN RM SIZE RO TYPE MOUNTPOINTS\n"
+        "sdb            8:16 0 9G 0 disk\n`-sdb1         8:17 0 9G 0 part\n"
+        "  |-vg-other 253:4  0 4G 0 lvm\n  `-vg-books 253:3  0 4G 0 lvm\n    `-drbd0  147:0  0 4G 0 disk /srv/books\n"
+        "sdc            8:32 0 9G 0 disk\n"
+    )
+    assert (f"the disk {disk} below /srv/books" in first_of(bundle(log, disks_txt=tree)).title) is is_below
 
 
 def test_two_nodes_with_two_causes_get_two_findings(bundle):
@@ -244,9 +277,6 @@ def test_a_start_that_another_job_canceled_is_not_blamed_on_the_service(bundle):
 def stopped_while_running(*said):
     found = result(50, "monitor", "not running | call=9 key=books_monitor_40000 rc=7")
     return result(10, "start", "ok") + "".join(line(40, text) for text in said) + found
-
-
-STOPPING = "systemd[1]: Stopping books.service - Cluster Controlled books..."
 
 
 def test_a_unit_that_systemd_stopped_with_another_names_the_tie(bundle):

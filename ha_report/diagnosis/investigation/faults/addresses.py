@@ -6,19 +6,19 @@ from dataclasses import replace
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.settings import has_word, service_lines, where_set
+from ha_report.diagnosis.investigation.faults.settings import service_lines, where_set
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ListeningPort, Route
 from ha_report.incident.configuration_lookups import configurations, resource_of
 from ha_report.incident.constraints import is_tied
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
-_DOMAIN_NAME = when_used(r"(?i)(?:[a-z0-9-]+\.)+(?!(?:conf|cfg|cnf|ini|py|sh|log|pid|xml|gaierror|c)$)[a-z]{2,}")
 _OF_CLIENT = when_used(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
 _DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
 
@@ -89,29 +89,23 @@ def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[st
 
 
 def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
-    """Return a host name that /etc/hosts of the node lacks."""
+    """Return a host name that /etc/hosts of the node lacks, and that of another node has."""
     incident, node = inquiry.incident, inquiry.node
-    hosts = system_of(incident, node).hosts
-    if not hosts or host_entry(incident, node, name):
+    if not system_of(incident, node).hosts or host_entry(incident, node, name):
         return None
-    words = {"name": name, "node": node}
-    title = Phrase("the name {name} does not resolve", **words)
-    verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
     for peer in inquiry.peers:
         if (entry := host_entry(incident, peer, name)) and name.partition(".")[0] != peer:
-            differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", peer=peer, **words)
-            add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
-            fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", peer=peer, **words), add)
+            words = {"name": name, "node": node, "peer": peer}
+            title = Phrase("the name {name} does not resolve", **words)
             if bearing is not Bearing.PROVED:
                 title = Phrase("the name {name} is missing from /etc/hosts", **words)
-            return Fault(
-                bearing, name, title, (inquiry.difference(differs, entry.source),), fix, verify, "no-host-name"
-            )
-    if bearing is not Bearing.PROVED or not _DOMAIN_NAME.fullmatch(name):
-        return None
-    fact = Phrase("{name} is not in /etc/hosts on {node}, and DNS gave no address for it.", **words)
-    step = Phrase("Check the spelling of {name}. If it is right, add it to /etc/hosts on {node} or to DNS.", **words)
-    return Fault(Bearing.NAMED, name, title, (inquiry.fact(fact, hosts[0].source),), (step,), verify)
+            differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words)
+            parts = (inquiry.difference(differs, entry.source),)
+            add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
+            fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
+            verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
+            return Fault(bearing, name, title, parts, fix, verify, "no-host-name")
+    return None
 
 
 def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
@@ -137,7 +131,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     if owner is None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
         fix = (Phrase("Correct the address in the configuration of {resource}, or give it to {node}.", **words),)
-        line = next((line for line in service_lines(inquiry) if has_word(line.text, str(ip))), None)
+        line = next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None)
         parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
         return Fault(Bearing.PROVED, str(ip), title, parts, fix)
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
@@ -160,6 +154,8 @@ def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
 
 
 def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) -> Fault | None:
+    if network.holds(str(ip)):
+        return None
     words = {"address": str(ip), "node": inquiry.node}
     title = Phrase("there is no route to {address}", **words)
     verify = inquiry.here(Phrase("This must print a route:"), repairs.ROUTE_TO.given(ip=str(ip)))
@@ -170,7 +166,7 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
         fix = inquiry.here(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
         return Fault(bearing, str(ip), title, (inquiry.fact(fact, dead_end.source),), fix, verify)
     own = route_to(network, ip)
-    if network.holds(str(ip)) or (own and own.destination != "default"):
+    if own and own.destination != "default":
         return None
     for peer in inquiry.peers:
         other = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
@@ -180,14 +176,8 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
             differs = Phrase("{peer} has a route to {network}; {node} does not.", **words)
             title = Phrase("the route to {network} is missing", **words) if own else title
             part = inquiry.difference(differs, good.source)
-            return Fault(
-                max(bearing, Bearing.NAMED) if own else bearing,
-                str(ip),
-                title,
-                (part,),
-                _route_as(inquiry, good),
-                verify,
-            )
+            bearing = max(bearing, Bearing.NAMED) if own else bearing
+            return Fault(bearing, str(ip), title, (part,), _route_as(inquiry, good), verify)
     if own or bearing is Bearing.NEARBY:
         return None
     part = inquiry.fact(Phrase("No route of {node} leads to {address}.", **words), network.routes[0].source)
@@ -196,13 +186,16 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
 
 
 def _dead_end(network: NodeNetwork, ip: Ip) -> Route | None:
-    """Return the route that discards packets to an address, if no more specific one takes them."""
+    """Return the route that discards packets to an address, if no other is as specific.
+
+    One for "default" is the last resort of IPv6 on old kernels, or of a VRF; a route does not tell its table.
+    """
     plain = {
         route._replace(destination=route.destination.partition(" ")[2]): route
         for route in network.routes
-        if route.destination.startswith(_DEAD_ENDS)
+        if route.destination.startswith(_DEAD_ENDS) and not route.destination.endswith("default")
     }
-    best = route_to(replace(network, routes=[*plain, *network.routes]), ip)
+    best = route_to(replace(network, routes=[*network.routes, *plain]), ip)
     return plain.get(best) if best else None
 
 

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.addresses import free_port
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.settings import has_word, number_of, where_set
+from ha_report.diagnosis.investigation.faults.settings import number_of, where_set
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration import ListeningPort
@@ -14,6 +14,7 @@ from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.phrases import clock
@@ -108,17 +109,12 @@ def _owners(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
 
 def _other_address(inquiry: Inquiry, host: str, address: str, listener: ListeningPort) -> Fault:
     server, bound = listener.process or Phrase("the server"), _address(listener)
-    words = {
-        "server": _owner(inquiry, listener) or server,
-        "address": address,
-        "port": listener.port,
-        "bound": bound,
-        "node": host,
-    }
+    name = _owner(inquiry, listener) or server
+    words = {"server": name, "address": address, "port": listener.port, "bound": bound, "node": host}
     title = Phrase("nothing listens on {address}:{port}, as {server} listens on {bound} only", **words)
     fact = Phrase("On {node}, {process} listens on {bound}:{port}.", process=server, **words)
     files = (file for path, file in config_files(inquiry.incident, host).items() if (listener.process or "\0") in path)
-    line = next((line for file in files for line in file.lines if has_word(line.text, bound)), None)
+    line = next((line for file in files for line in file.lines if has_name(line.text, bound)), None)
     if line:
         step = Phrase(
             "Make {server} listen on {address}: correct line {line} of {path} on {node}, and have the cluster restart it.",
@@ -172,7 +168,8 @@ def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
     """Return a server outside the cluster that runs on the other node, but not on this one."""
     for peer in inquiry.peers if host == inquiry.node and listeners_on(inquiry.incident, host) else ():
         for listener in listeners_on(inquiry.incident, peer, port):
-            if listener.process and not _is_own(inquiry, listener) and not _owner(inquiry, listener):
+            is_server = listener.process and listener.pid != 1 and listener.protocol.startswith("tcp")  # no socket unit
+            if is_server and not _is_own(inquiry, listener) and not _owners(inquiry, listener):
                 words = {"process": listener.process, "port": port, "node": host, "peer": peer}
                 differs = Phrase("{process} listens on port {port} on {peer}; on {node}, nothing does.", **words)
                 step = Phrase("Start {process} on {node}, on port {port}, and have it start at boot.", **words)

@@ -69,7 +69,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             compared = (
                 path
                 for path in named
-                if find is full_disk or _on_peer(inquiry, path) or path in inquiry.parameters.values()
+                if find is full_disk or path_on_peer(inquiry, path) or path in inquiry.parameters.values()
             )
             named |= dict.fromkeys(compared, Bearing.NAMED)
         for path, bearing in named.items():
@@ -114,7 +114,8 @@ def _closed_since(inquiry: Inquiry) -> Iterator[Fault | None]:
 def _is_run(inquiry: Inquiry, path: str, message: Message) -> bool:
     status = status_of(inquiry.incident, inquiry.node, path)
     if status is None:
-        return is_program(path) or _OF_RUNNING.search(message.words) is not None
+        # A shell says the same of a file into which it cannot redirect output.
+        return is_program(path) or (_OF_RUNNING.search(message.words) is not None and not is_log(path))
     return status.kind == "file" and bool((status.mode or 0) & _OWNER_RUNS)
 
 
@@ -123,7 +124,6 @@ def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
     incident = inquiry.incident
     provider, mount = provider_of(incident, path, inquiry.resource), mount_of(incident, inquiry.node, path)
     options = provider.parameters.get("options", "").split(",") if provider else []
-    words = {"path": path, "node": inquiry.node}
     if provider and "noexec" in options:
         directory, source = provider.parameters.get("directory", ""), provider.parameter_sources.get("options")
         others = ",".join(option for option in options if option != "noexec") or "defaults"
@@ -131,17 +131,12 @@ def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
         fix = step, *set_parameter(incident, provider.id, "options", others)
     elif mount and "noexec" in mount.options and not provider:
         directory, source = mount.directory, mount.source
-        fix = (
-            Phrase(
-                "Move {path} to another file system, or mount {mount} on {node} without noexec.",
-                mount=directory,
-                **words,
-            ),
-        )
+        words = {"path": path, "node": inquiry.node, "mount": directory}
+        fix = (Phrase("Move {path} to another file system, or mount {mount} on {node} without noexec.", **words),)
     else:
         return None
     fact = Phrase("No program can be run from {mount}, whatever its mode is.", mount=directory)
-    title = Phrase("{path} is on {mount}, which is mounted noexec", mount=directory, **words)
+    title = Phrase("{path} is on {mount}, which is mounted noexec", path=path, mount=directory)
     return Fault(Bearing.PROVED, path, title, (inquiry.fact(fact, source),), fix, kind="no-access")
 
 
@@ -155,7 +150,8 @@ def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     yield from _configured_paths(inquiry)
 
 
-def _on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
+def path_on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
+    """Return the first other node that has a path, and its status there."""
     statuses = ((peer, status_of(inquiry.incident, peer, path)) for peer in inquiry.peers)
     return next(((peer, status) for peer, status in statuses if status and status.exists), None)
 
@@ -165,7 +161,7 @@ def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     gap = first_missing(inquiry.incident, inquiry.node, path)
     if gap is None:
         return None
-    found = _on_peer(inquiry, gap.path)
+    found = path_on_peer(inquiry, gap.path)
     is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (bearing is Bearing.PROVED or not is_volatile(path))):
         return None  # the service would make it
@@ -219,7 +215,7 @@ def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
 
 def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     """Return a file that should be the same as on the other node, and is not."""
-    own, found = status_of(inquiry.incident, inquiry.node, path), _on_peer(inquiry, path)
+    own, found = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
     if own is None or found is None or not has_fixed_content(path):
         return None
     peer, good = found
@@ -231,18 +227,22 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
     texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):  # their lines are compared
         return None
-    words = {"path": path, "peer": peer, "node": inquiry.node}
-    differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
-    compare = (
-        Phrase("Compare {path} on {node} with the one on {peer}:", **words),
-        repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path),
-    )
-    replace = (
-        Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", **words),
+    fault = unlike_file(inquiry, peer, own, good)
+    replace = inquiry.here(
+        Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", peer=peer),
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
     )
-    return Fault(bearing, path, "", (differs,), inquiry.here(*compare, *(() if bearing is Bearing.NEARBY else replace)))
+    return fault if bearing is Bearing.NEARBY else fault._replace(bearing=bearing, fix=(*fault.fix, *replace))
+
+
+def unlike_file(inquiry: Inquiry, peer: str, own: PathStatus, good: PathStatus) -> Fault:
+    """Return that a file differs between two nodes, with the step that compares them."""
+    words = {"path": own.path, "peer": peer, "node": inquiry.node}
+    differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
+    step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
+    compare = repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(own.path), path=own.path)
+    return inquiry.risk("other-content", own.path, differs, step, compare)
 
 
 def full_disk(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:

@@ -51,14 +51,7 @@ def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | No
     """Return a path that the service may use on the other node, but not on this one; `is_run` says that it is a program."""
     there = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
     own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, there.node))
-    if (
-        is_run
-        and own
-        and own.mode is not None
-        and not own.mode & ANYBODY_RUNS
-        and good
-        and (good.mode or 0) & ANYBODY_RUNS
-    ):
+    if is_run and own and _nobody_runs(own) and good and (good.mode or 0) & ANYBODY_RUNS:
         fault = _unlike_peer(inquiry, own, Bearing.NEARBY)
         return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     closed = _first_closed(inquiry, path)
@@ -85,6 +78,16 @@ def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     return wrong_rights(inquiry, path, bearing) if status and status.exists and _lacking(None, status, path) else None
 
 
+def closed_program(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return the owner or mode that kept a file from being run, in whatever folder it is."""
+    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_rights(inquiry, path, Bearing.PROVED)
+    return fault or (_closed(inquiry, None, status, ENTER, Bearing.PROVED) if status and _nobody_runs(status) else None)
+
+
+def _nobody_runs(status: PathStatus) -> bool:
+    return status.mode is not None and not status.mode & ANYBODY_RUNS
+
+
 def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the first part of a path that the account of the service may not use."""
     closed = _first_closed(inquiry, path)
@@ -108,18 +111,13 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
                 count=sum(each.number for each in rows if (each.folder, each.owner) == (row.folder, row.owner)),
                 **words,
             )
-            step = Phrase("Make {account} the owner of these files on {node}:", **words)
-            parts, fix = [inquiry.fact(fact, row.source)], (step, repairs.GIVE_ALL_TO.given(**words))
+            part = inquiry.fact(fact, row.source)
             if unlike := _other_uid(inquiry, account, row.folder):
-                return Fault(
-                    Bearing.NAMED,
-                    row.folder,
-                    Phrase("{account} has another user ID on this node, so it may not use {path}", **words),
-                    (*parts, unlike[0]),
-                    (unlike[1],),
-                )
+                return unlike._replace(parts=(part, *unlike.parts))
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
-            return Fault(Bearing.NAMED, row.folder, title, tuple(parts), inquiry.here(*fix))
+            step = Phrase("Make {account} the owner of these files on {node}:", **words)
+            fix = inquiry.here(step, repairs.GIVE_ALL_TO.given(**words))
+            return Fault(Bearing.NAMED, row.folder, title, (part,), fix)
     return None
 
 
@@ -200,28 +198,28 @@ def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: in
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_opened(account, own, letters)
         if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
-            title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
-            fault = _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), (unlike[1],))
-            return fault._replace(parts=(*fault.parts, unlike[0]))
+            fault = _fault(inquiry, own, bearing, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
+            return fault._replace(parts=(*fault.parts, *unlike.parts))
     return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)
 
 
-def _other_uid(inquiry: Inquiry, account: Account, path: str) -> tuple[Part, str] | None:
-    """Return the fact and the step for a path on shared storage, if the account has another number on another node."""
+def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
+    """Return that a path is on shared storage, and that the account has another number on another node."""
     incident = inquiry.incident
     for node in cluster_nodes(incident) if provider_of(incident, path, inquiry.resource) else ():
         other = account_of(incident, node, account.name)
         if other and None not in (other.uid, account.uid) and other.uid != account.uid:
-            words = {"account": account.name, "node": inquiry.node, "peer": node}
+            words = {"account": account.name, "node": inquiry.node, "peer": node, "path": path}
             numbers = {"own": str(account.uid), "other": str(other.uid)}
             differs = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
             step = Phrase(
                 "Give {account} the same user ID on all nodes. Do not change the owner of {path} before that: it is on"
                 " shared storage, so a new owner would lock {peer} out.",
-                path=path,
                 **words,
             )
-            return inquiry.difference(differs, account.source, other.source), step
+            title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
+            parts = (inquiry.difference(differs, account.source, other.source),)
+            return Fault(Bearing.NAMED, path, title, parts, (step,))
     return None
 
 

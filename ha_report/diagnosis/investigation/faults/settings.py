@@ -1,7 +1,6 @@
 """Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or has an old value."""
 
 import posixpath
-import re
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
@@ -14,6 +13,7 @@ from ha_report.incident.finding import Part
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start, last_good_stay
@@ -66,17 +66,12 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     return [line for path, file in files.items() if path in own or (is_alone and not own) for line in file.lines]
 
 
-def has_word(text: str, word: str) -> bool:
-    """Say whether a text has a name, number, address or path, and not only a longer one."""
-    return word in text and re.search(rf"(?<![\w.-]){re.escape(word)}(?![\w-]|\.\w)", text) is not None
-
-
 def where_set(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     """Yield a line, or how it differs from that of a node on which the resource has not failed."""
     for peer in inquiry.peers:
         for difference in differing_lines(inquiry.incident, inquiry.node, peer):
             if difference.own == line:
-                yield _difference(inquiry, peer, difference)
+                yield line_difference(inquiry, peer, difference)
                 return
     yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_words(line)), line.source)
 
@@ -106,7 +101,7 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
         is_since = stay.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
         if kind != "params" or not is_since or not change.after or old in current or not _OLD_VALUE.fullmatch(old):
             continue
-        if stale := [line for line in lines if has_word(line.text, old)][:_MOST_LINES]:
+        if stale := [line for line in lines if has_name(line.text, old)][:_MOST_LINES]:
             words = {"old": old, "new": change.after, "name": name, "other": change.subject, "node": inquiry.node}
             title = Phrase(
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
@@ -116,7 +111,7 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
                 Phrase("Replace {old} with {new} in line {line} of {path} on {node}.", **words, **_words(line))
                 for line in stale
             )
-            is_named = any(has_word(message.words, old) for message in inquiry.messages)
+            is_named = any(has_name(message.words, old) for message in inquiry.messages)
             yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, old, title, parts, tuple(fix))
 
 
@@ -132,7 +127,7 @@ def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
         if found and not (status and inquiry.is_as_before(status)):
             named = [each for each in found if _is_named(inquiry, each)]
             told = (named or found)[:_MOST_LINES]
-            parts = tuple(_difference(inquiry, peer, each) for each in told)
+            parts = tuple(line_difference(inquiry, peer, each) for each in told)
             title = (
                 _title(told[0], peer)
                 if named or len(found) == 1
@@ -158,7 +153,7 @@ def _names(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
         ending = "" if "/" in word or "." in word else " ".join(_PART.findall(word)[-2:]).lower()
         return any(
-            has_word(message.words, each) for each in (word, word.replace("_", " "), ending if " " in ending else word)
+            has_name(message.words, each) for each in (word, word.replace("_", " "), ending if " " in ending else word)
         )
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
@@ -171,7 +166,8 @@ def _title(difference: LineDifference, peer: str) -> Phrase:
     return Phrase('{path} has "{own}", unlike on {peer}', **words) if own else Phrase('{path} lacks "{other}"', **words)
 
 
-def _difference(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
+def line_difference(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
+    """Return the sentence on a line that two nodes have with other values, or that one of them lacks."""
     path, own, other = difference
     words = {"path": path, "node": inquiry.node, "peer": peer}
     sources = [line.source for line in (own, other) if line]

@@ -4,7 +4,7 @@ import posixpath
 import re
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import install_package, look_again, repairs, system
+from ha_report.diagnosis.advice import install_package, look_again, repairs, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
 from ha_report.incident.finding import Part
@@ -118,6 +118,15 @@ def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer
     verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
     title = Phrase("the account {account} does not exist", **words)
     return Fault(bearing if peer else max(bearing, Bearing.NAMED), name, title, (part,), fix, verify, "no-account")
+
+
+def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
+    """Return the step that looks up the number of a group on another node, and creates the group."""
+    step = Phrase(
+        "Create the group {group} on {node}, with the same ID as on the other nodes:", group=name, node=inquiry.node
+    )
+    shown = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
+    return inquiry.here(step, *shown, units.ADD_GROUP.given(gid=None, name=name))
 
 
 def missing_package(inquiry: Inquiry) -> Fault | None:

@@ -1,16 +1,16 @@
 """What has gone stale among the files of a spare node, by comparison with the node on which the service runs."""
 
 import posixpath
-import shlex
 from collections.abc import Iterator
 from itertools import permutations
 
-from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.faults.paths import OF_ONE_NODE, full_disk, missing_path
+from ha_report.diagnosis.investigation.faults.paths import OF_ONE_NODE, full_disk, missing_path, unlike_file
 from ha_report.diagnosis.investigation.faults.rights import ANYBODY_RUNS, wrong_rights
-from ha_report.incident.config_differences import LineDifference, differing_lines
+from ha_report.diagnosis.investigation.faults.settings import line_difference
+from ha_report.incident.config_differences import differing_lines
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, is_allowed, mount_of
@@ -26,7 +26,7 @@ from ha_report.incident.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.incident.nodes.service_needs import account_names, certificates_of, has_same_settings, needs_of
-from ha_report.incident.phrases import date_and_clock, shortened
+from ha_report.incident.phrases import date_and_clock
 from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -164,25 +164,20 @@ def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: l
         others = [other for other in paths if other.endswith(halves) and other != path]
         if not others or any(_differs(inquiry, other) for other in others):
             return None
-    words = {"path": path, "peer": peer, "node": inquiry.node}
     lines = [row for row in differing_lines(inquiry.incident, inquiry.node, peer) if row.path == path][:_MOST_LINES]
     if not lines and has_same_settings(inquiry.incident, path, inquiry.node, peer):
         return None
-    sentences = Phrase("{path} differs between {node} and {peer}.", **words), *(_line(row, words) for row in lines)
-    sources = [line.source for row in lines for line in (row.own, row.other) if line] or [own.source, good.source]
-    differs = inquiry.difference(Phrase.joined(sentences), *sources)
-    step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
-    fix: tuple[str, ...] = (step, repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path))
+    fault = unlike_file(inquiry, peer, own, good)
     if path.endswith(_KEYS):  # a comparison would print both
-        fix = (Phrase("Install a certificate together with its own key on {node}.", **words),)
-    return inquiry.risk("other-content", path, differs, *fix)
+        return fault._replace(fix=(_own_key(inquiry),))
+    if parts := [line_difference(inquiry, peer, row) for row in lines]:
+        sentences, proof = (part.sentence for part in parts), (line for part in parts for line in part.proof)
+        return fault._replace(parts=(parts[0]._replace(sentence=Phrase.joined(sentences), proof=tuple(proof)),))
+    return fault
 
 
-def _line(row: LineDifference, words: dict[str, str]) -> str:
-    own, good = (shortened(line.text) if line else "" for line in (row.own, row.other))
-    if own and good:
-        return Phrase('It has "{own}" on {node}, and "{good}" on {peer}.', own=own, good=good, **words)
-    return Phrase('Only {node} has "{line}".', node=words["node" if own else "peer"], line=own or good)
+def _own_key(inquiry: Inquiry) -> Phrase:
+    return Phrase("Install a certificate together with its own key on {node}.", node=inquiry.node)
 
 
 def _other_rights(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
@@ -228,17 +223,14 @@ def _on_other_storage(inquiry: Inquiry, own: PathStatus) -> Fault | None:
         return None
     words = {"node": inquiry.node, "peer": inquiry.peers[0], "mount": here.directory}
     harmful = {"ro"} if is_written else {"noexec"} if (own.mode or 0) & ANYBODY_RUNS and own.kind == "file" else set()
-    if options := harmful & {*here.options} - {*there.options}:
+    is_own_mount = there.directory.count("/") > 1 and not is_volatile(there.directory)
+    if is_own_mount and len(there.directory) > len(here.directory):
+        words["mount"] = there.directory
+        sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
+    elif options := harmful & {*here.options} - {*there.options}:
         sentence = Phrase(
             "{mount} is mounted with the option {option} on {node}, but not on {peer}.", option=min(options), **words
         )
-    elif (
-        len(there.directory) > len(here.directory)
-        and there.directory.count("/") > 1
-        and not is_volatile(there.directory)
-    ):
-        words["mount"] = there.directory
-        sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
     else:
         return None
     step = Phrase("Mount {mount} on {node} as on {peer}. This shows what is mounted:", **words)
@@ -279,8 +271,7 @@ def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"path": certificate, "key": key, "node": inquiry.node}
             sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
             fact = inquiry.fact(sentence, own[certificate].source, own[key].source)
-            step = Phrase("Install a certificate together with its own key on {node}.", **words)
-            yield inquiry.risk("other-content", f"{certificate} pair", fact, step)
+            yield inquiry.risk("other-content", f"{certificate} pair", fact, _own_key(inquiry))
 
 
 def _without_acl(inquiry: Inquiry) -> Iterator[Fault]:

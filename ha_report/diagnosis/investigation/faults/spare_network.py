@@ -8,14 +8,13 @@ from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.addresses import address_faults, free_port
 from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.settings import has_word
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import ADDRESS_AGENTS, addresses
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration import Interface, ListeningPort
 from ha_report.incident.configuration_lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model import OcfRc, has_name
 from ha_report.incident.nodes.node_lookups import host_entry, listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
@@ -65,7 +64,7 @@ def _bound_to_home(inquiry: Inquiry, address: str) -> Fault | None:
         return None
     needed = {need.thing for need in needs_of(incident, node, inquiry.resource, "file", "required")}
     lines = (line for path, file in config_files(incident, node).items() if path in needed for line in file.lines)
-    used = next((line for line in lines if has_word(line.text, address) and _LISTENS.search(line.text)), None)
+    used = next((line for line in lines if has_name(line.text, address) and _LISTENS.search(line.text)), None)
     if used is None:
         return None
     words = {"path": used.path, "node": node, "peer": inquiry.peers[0], "address": address}
@@ -123,7 +122,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else Phrase("another process")
     words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
     fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
-    fix = free_port(inquiry, holder, process)
+    fix = free_port(inquiry, holder, process if holder.pid else Phrase("that process"))
     # The cluster may stop a resource of its own first, and the same program may be the service itself.
     processes = (
         need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
@@ -147,7 +146,7 @@ def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
     own, good = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
     names = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])").search if word else lambda _: None
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
-    blocks = [rule for text, rule in own.items() if rule.value != "accept"]
+    blocks = [rule for rule in own.values() if rule.value != "accept"]
     accepts = [rule for text, rule in good.items() if rule.value == "accept" and names(text)]
     is_accepted = any(rule.value == "accept" and names(text) for text, rule in own.items())
     closes = [rule for rule in blocks if rule.value == "policy"]

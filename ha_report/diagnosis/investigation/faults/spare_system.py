@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.faults.software import missing_account, software_faults
+from ha_report.diagnosis.investigation.faults.software import create_group, missing_account
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.constraints import tied_to
@@ -14,6 +14,7 @@ from ha_report.incident.nodes.node_lookups import account_of, packages_of, sysct
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import account_names, needs_of, ports_of
 from ha_report.incident.phrases import listed
+from ha_report.incident.service_names import is_one_of, service_names
 from ha_report.incident.system_facts import Account, Setting
 from ha_report.translation import Phrase
 
@@ -54,7 +55,6 @@ def stale_system(inquiry: Inquiry) -> Iterator[Fault | None]:
         yield from _missing_groups(inquiry)
         yield from _dependencies(inquiry)
         yield from _unit_settings(inquiry)
-        yield from _packages(inquiry)
         yield from _sysctls(inquiry, _OF_SERVICES)
         yield from _security(inquiry)
 
@@ -112,9 +112,7 @@ def _missing_groups(inquiry: Inquiry) -> Iterator[Fault]:
         fact = inquiry.fact(
             Phrase("The unit of {resource} runs in the group {group}, which {node} lacks.", **words), need.source
         )
-        step = Phrase("Create the group {group} on {node}, with the same ID as on the other nodes:", **words)
-        fix = step, system.GROUP.given(name=need.thing).on(inquiry.peers[0])
-        yield inquiry.risk("no-group", f"group {need.thing}", fact, *fix)
+        yield inquiry.risk("no-group", f"group {need.thing}", fact, *create_group(inquiry, need.thing))
 
 
 def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
@@ -159,28 +157,9 @@ def _plain(setting: Setting) -> str:
 
 
 def _other_setting(inquiry: Inquiry, own: Setting, good: Setting) -> str:
-    values = {"own": _plain(own), "good": _plain(good)}
-    words = {key: value or Phrase("not set") for key, value in values.items()}
-    return Phrase(
-        "{path} is {own} on {node}, and {good} on {peer}.",
-        path=own.name,
-        node=inquiry.node,
-        peer=inquiry.peers[0],
-        **words,
-    )
-
-
-def _packages(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the packages with the name of the service that the node lacks, or has in another version."""
-    yield from (fault for fault in software_faults(inquiry) if fault.kind == "no-package")
-    own, good = (packages_of(inquiry.incident, node) for node in (inquiry.node, inquiry.peers[0]))
-    named = (name for name in good if name in own and name.partition("-")[0] in inquiry.service_names)
-    if name := min((name for name in named if own[name].value != good[name].value), key=len, default=None):
-        differs = inquiry.difference(
-            _other_setting(inquiry, own[name], good[name]), own[name].source, good[name].source
-        )
-        step = Phrase("Install the same version of {package} on all nodes.", package=name)
-        yield inquiry.risk("other-setting", name, differs, step)
+    values = {"own": _plain(own) or Phrase("not set"), "good": _plain(good) or Phrase("not set")}
+    words = {"path": own.name, "node": inquiry.node, "peer": inquiry.peers[0]}
+    return Phrase("{path} is {own} on {node}, and {good} on {peer}.", **words, **values)
 
 
 def absent_packages(inquiry: Inquiry) -> list[Fault]:
@@ -217,11 +196,15 @@ def _sysctls(inquiry: Inquiry, names: dict[str, bool]) -> Iterator[Fault]:
 def _security(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
     good = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
+    names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
     for own in system_of(inquiry.incident, inquiry.node).security_modes:
-        applies = own.name == "SELinux" or own.name.rpartition("/")[2] in inquiry.service_names
+        applies = own.name == "SELinux" or is_one_of(own.name.removeprefix("AppArmor ").rpartition("/")[2], names)
         other = good.get(own.name)
         if applies and other and own.value.startswith("enforc") and not other.value.startswith("enforc"):
             differs = inquiry.difference(_other_setting(inquiry, own, other), own.source, other.source)
-            step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", peer=inquiry.peers[0])
-            fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
+            words = {"resource": inquiry.resource, "node": inquiry.node, "peer": inquiry.peers[0]}
+            fix: tuple[str, ...] = (Phrase("Test whether {resource} works on {node} with it enforced.", **words),)
+            if other.value == "permissive":  # only this mode logs denials without enforcing them
+                step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", **words)
+                fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
             yield inquiry.risk("other-setting", own.name, differs, *fix)

@@ -9,14 +9,14 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
-from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content
-from ha_report.diagnosis.investigation.faults.rights import wrong_rights
-from ha_report.diagnosis.investigation.faults.software import masked_unit, missing_account
+from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content, path_on_peer
+from ha_report.diagnosis.investigation.faults.rights import closed_program, wrong_rights
+from ha_report.diagnosis.investigation.faults.software import create_group, masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, JournalLine, UnitInquiry
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.node_lookups import first_missing, unit_of
+from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.incident.nodes.unit_setup import OWN_FOLDERS, paths_in, unit_on
 from ha_report.incident.system_facts import UnitSetting
@@ -242,9 +242,7 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
     fix = case.undo(setting)
     if setting.name in ("Group", "SupplementaryGroups") and error == "No such process" and " " not in setting.value:
         title = Phrase("the group {name} does not exist", **words)
-        if not case.differs(setting.name):
-            step = Phrase("Create the group {name} on {node}, with the same GID as on the other nodes:", **words)
-            fix = step, units.ADD_GROUP.given(name=setting.value)
+        fix = fix if case.differs(setting.name) else create_group(case.inquiry, setting.value)
     elif setting.name in OWN_FOLDERS:
         path = f"{OWN_FOLDERS[setting.name]}/{setting.value.split()[0]}"
         check = Phrase(
@@ -264,21 +262,20 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
 def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None:
     """Return that the path of a setting does not exist.  If only this node has the setting, that is the fault."""
     inquiry = case.inquiry
-    if (gap := first_missing(inquiry.incident, case.node, path)) is None:
-        return None
     # A path in /run or /var/log counts only as the directory of something.
     fault = missing_path(inquiry, path, Bearing.PROVED) or missing_path(inquiry, f"{path}/file", Bearing.PROVED)
     if fault is None:
         return None
-    is_on_peer = any(
-        (status := status_of(inquiry.incident, peer, gap.path)) and status.exists for peer in inquiry.peers
-    )
+    is_on_peer = path_on_peer(inquiry, fault.thing) is not None
     words = {"path": path, "name": setting.name, "node": case.node}
     fault = fault._replace(title=Phrase("{path} is missing, which its unit names in {name}=", **words))
     if setting.name in _OF_OUTPUT and not is_on_peer:
         fault = fault._replace(fix=inquiry.here(*_created(case, path)))
     elif not is_on_peer and case.suspect(setting.name):
-        fault = fault._replace(fix=(*_or_else(case, path), *inquiry.here(*case.undo(setting))))
+        step = Phrase(
+            "If {thing} is meant to exist, create it on {node} and skip the next step.", thing=path, node=case.node
+        )
+        fault = fault._replace(fix=inquiry.here(step, *case.undo(setting)))
     return _through(case, fault, setting)
 
 
@@ -286,14 +283,6 @@ def _created(case: UnitInquiry, path: str) -> tuple[str, ...]:
     user = case.unit.get("User")
     step = Phrase("Create the directory {path} on {node}:", path=path, node=case.node)
     return step, repairs.CREATE_FOR.given(owner=user.value if user else "root", path=path)
-
-
-def _or_else(case: UnitInquiry, thing: str) -> tuple[str]:
-    return (
-        Phrase(
-            "If {thing} is meant to exist, create it on {node} and skip the next step.", thing=thing, node=case.node
-        ),
-    )
 
 
 def _no_account(case: UnitInquiry, user: UnitSetting) -> Fault | None:
@@ -320,7 +309,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     if fault := hidden_path(case, program, Bearing.PROVED):
         return fault
     if Error.DENIED in errors:
-        rights = no_exec(inquiry, program) or wrong_rights(inquiry, program, Bearing.PROVED)
+        rights = no_exec(inquiry, program) or closed_program(inquiry, program)
         return _through(case, rights, command) if rights else None
     status = status_of(inquiry.incident, case.node, program)
     if status is None or not status.exists or case.written_us(program) > line.time_us + SECOND:

@@ -51,12 +51,11 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
     failed = [
         (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
     ]
-    required = case.unit.words(*_TIES)
-    unit, end = next(
-        ((unit, line) for unit, line in reversed(failed) if unit in required), failed[-1] if failed else ("", said[1])
-    )
-    if not unit:
-        return _inactive_requisite(case, said[1])
+    required = [each for each in failed if each[0] in case.unit.words(*_TIES)]
+    inactive = None if required else _inactive_requisite(case, said[1])
+    if inactive or not failed:
+        return inactive
+    unit, end = (required or failed)[-1]  # it may be required through another unit
     setting, reason = _tie(case, unit, *_TIES), _reason(unit, [line for line in before if line.source < end.source])
     words = {"unit": unit, "node": case.node}
     title = Phrase("it depends on {unit}, which could not start", **words)
