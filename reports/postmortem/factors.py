@@ -5,7 +5,7 @@ Settings are judged by the checks of `ha-report audit`.  A check counts here onl
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ha_report.incident.check_result import CheckResult, Level
@@ -182,7 +182,8 @@ def repairs(subject: Subject) -> list[str]:
     if not is_understood and any(part.words and part.words in finding.title for part in finding.parts):
         return []  # the title only repeats a message, and the steps search for the fix
     steps = list(takewhile(lambda step: not _cleans_up(step), all_steps(finding, subject.report.node_names)[0]))
-    changing = [step for step in steps if not _only_looks(step)]
+    continued = [before for before, step in pairwise(steps) if (step.sentence or "").startswith("Then ")]
+    changing = [step for step in steps if step in continued or not _only_looks(step)]
     return [_with_commands(step) for step in changing[:MOST_REPAIRS] or steps[: 1 if is_understood else 0]]
 
 

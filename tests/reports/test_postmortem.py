@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from ha_report import demo
+from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.finding import Claim
@@ -202,3 +203,15 @@ def test_a_second_cause_that_the_headline_mentions_is_not_its_origin():
     text = render(build_report(nic_none(), [first, second], version=VERSION))
     assert f"## Root cause\n\n{NO_ROUTE.title}." in text
     assert f"## Other failures at that time\n\n- {title}." in text
+
+
+def test_an_action_that_continues_a_step_comes_with_that_step():
+    remedy = (
+        "Add the rule to the profile. To find the file:",
+        Command("grep -l shop /etc/apparmor.d"),
+        "Then load that file again:",
+        Command("apparmor_parser -r FILE", "changes"),
+    )
+    finding = NO_ROUTE._replace(remedy=remedy, symptom="s", claim=Claim(faulty="/srv"))
+    text = render(build_report(nic_none(), [finding], version=VERSION))
+    assert re.search(r"## Actions now\n\n\S+ Add the rule .*\n\S+ Then load", text)

@@ -83,6 +83,9 @@ def test_the_facts_of_the_node_explain_an_error(examine, said, facts, cause, wor
 
 # The message, what the bundle has, and words that would be wrong.
 NEAR_MISSES = {
+    "a sandbox beside a read-only mount": (
+        "cannot write /opt/tally/db: Read-only file system", {"disks": (mounts("rw"), mounts("ro"))}, "ProtectSystem=",
+    ),
     "a file that is read": ("cannot open /srv/tally/db: Permission denied", {"others": STORAGE}, "noexec"),
     "a log that a script writes": ("run: line 3: /srv/tally/run.log: Permission denied", {"others": STORAGE}, "noexec"),
     "a dead end behind a route": (

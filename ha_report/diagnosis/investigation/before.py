@@ -52,7 +52,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     failure = trouble.failure
     if failure is None or not _is_recurring_monitor(failure):
         return None
-    deaths, lines = _times(failure)[:_MOST_DEATHS], _job_lines(incident, trouble)
+    deaths, lines = _times(failure)[:_MOST_DEATHS], _job_lines(incident, failure)
     before = [dict(_jobs(incident, trouble, lines, time_us)) for time_us in deaths]
     common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
     if not common:
@@ -96,15 +96,17 @@ def _jobs(incident: Incident, trouble: Trouble, lines: list[Evidence], time_us: 
             yield found["job"].strip().removesuffix(" ..."), line
 
 
-def _job_lines(incident: Incident, trouble: Trouble) -> list[Evidence]:
-    """Return the lines on jobs: those of cron around the failure and at the end of a system log, and all of jobs.txt."""
-    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, False) for file, line in trouble.sources]
+def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
+    """Return the lines on jobs: those of cron around its first runs and at the end of a system log, and all of jobs.txt."""
+    firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MOST_DEATHS])  # line by file
+    places = (place for first in firsts for place in first.items())
+    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, False) for file, line in places]
     for file in incident.inputs:
         is_list = file.format == "system-jobs"
-        if file.node == trouble.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
+        if file.node == failure.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
             stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list))
     lines = (line for stretch in stretches[-_MOST_STRETCHES:] for line in _job_lines_in(incident, *stretch))
-    return [line for line in lines if incident.fields_of(line.text).node in (None, trouble.node)]
+    return [line for line in lines if incident.fields_of(line.text).node in (None, failure.node)]
 
 
 @per_incident  # all failures on a node share the end of its log

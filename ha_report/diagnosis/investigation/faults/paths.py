@@ -278,7 +278,8 @@ def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     if mount is None or "ro" not in mount.options:
         return None
     fact = Phrase("{mount} is mounted read-only on {node}.", mount=mount.directory, node=inquiry.node)
-    return Fault(bearing, mount.directory, "", (inquiry.fact(fact, mount.source),), ())
+    title = Phrase("{mount} is mounted read-only", mount=mount.directory)
+    return Fault(bearing, mount.directory, title, (inquiry.fact(fact, mount.source),), ())
 
 
 def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:

@@ -162,6 +162,8 @@ def skipped(case: UnitInquiry) -> Fault | None:
     unmet = [setting for setting in settings if _is_met(case, setting) is False]
     setting = next(iter(unmet or (settings if len(settings) == 1 else ())), None)
     sentence = Phrase("systemd does not start a unit unless its conditions are met, and reports no error.")
+    if said and "ssert" in said[0][0]:
+        sentence = Phrase("systemd does not start a unit unless its assertions hold.")
     fact = case.inquiry.fact(sentence, said[1].source if said else result.source if result else None)
     if setting is None:
         step = Phrase("On {node}, find the condition that is not met:", node=case.node)

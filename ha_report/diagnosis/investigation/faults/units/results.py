@@ -80,10 +80,7 @@ def signalled(case: UnitInquiry) -> Fault | None:
         return None
     if said[0][1] == "dumped" or said[0][2] in _CRASHES:
         title = Phrase("its main process crashed with SIG{signal}", signal=said[0][2])
-        step = Phrase(
-            "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:",
-            daemon=case.unit.name,
-        )
+        step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=case.unit.name)
         return case.fault(Bearing.NAMED, title, None, (step, system.CORE_FILES))
     title = Phrase("its main process was killed with SIG{signal}", signal=said[0][2])
     why = case.inquiry.fact(
