@@ -74,6 +74,11 @@ class Lab:
             env=self.environment, stdin=subprocess.DEVNULL,
         )  # fmt: skip
 
+    def clear(self):
+        """Reset the cluster, unless it has no resources."""
+        if "<primitive" in self("exec", "node01", "cibadmin", "--query", "--scope", "resources"):
+            self("reset")
+
     def install_on(self, node):
         """Install ha-report on a node, once."""
         if node in self.installed:

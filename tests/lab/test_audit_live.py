@@ -16,7 +16,7 @@ pytestmark = pytest.mark.cluster
 
 
 def test_on_a_node_the_audit_predicts_a_failed_start_and_leaves_no_file(pair):
-    pair("reset")
+    pair.clear()
     address = b"primitive vip IPaddr2 params ip=192.168.200.50 op monitor interval=10s\nlocation home vip 100: node01\n"
     try:
         pair("exec", "node01", "crm", "-F", "configure", "load", "update", "-", data=address)

@@ -29,6 +29,7 @@ FAILURES = {
     "stop-block": (("r_app", "stop", "node02", 1), ("stop-failed", "r_app", "node02")),
     "promote-fail": (("p_state", "promote", "node01", 1), ("promote-failed", "p_state", "node01")),
 }
+WITH_THREE = ("nic-none-one", "stop-block")
 
 
 def check_scenario(lab, scenario, dest):
@@ -54,12 +55,12 @@ def first_finding(folder):
     return finding["rule"], base(finding["resource"]), finding["node"]
 
 
-@pytest.mark.parametrize("scenario", FAILURES)
+@pytest.mark.parametrize("scenario", [name for name in FAILURES if name not in WITH_THREE])
 def test_with_two_nodes_the_page_tells_what_failed(two, scenario, tmp_path):
     check_scenario(two, scenario, tmp_path / "got")
 
 
-@pytest.mark.parametrize("scenario", ["nic-none-one", "stop-block"])
+@pytest.mark.parametrize("scenario", WITH_THREE)
 def test_with_three_nodes_the_page_tells_what_failed(three, scenario, tmp_path):
     check_scenario(three, scenario, tmp_path / "got")
 
@@ -174,7 +175,7 @@ def test_a_user_who_is_not_root_gathers_by_sudo(pair, tmp_path):
 
 def test_a_transition_may_end_before_the_snapshot(pair, tmp_path):
     """Two resources that are stopped one after the other; the snapshot is to show them both stopped."""
-    pair("reset")
+    pair.clear()
     pair(
         "crm",
         "configure",

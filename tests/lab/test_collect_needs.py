@@ -49,7 +49,7 @@ REMOVE = "rm -rf /usr/lib/ocf/resource.d/acme /etc/ledger* /opt/ledger /var/log/
 
 @pytest.fixture
 def failed(pair):
-    pair("reset")
+    pair.clear()
     for node in ("node01", "node02"):
         pair("exec", node, "sh", "-ec", INSTALL)
     pair("exec", "node02", "sh", "-ec", BREAK)

@@ -105,6 +105,7 @@ def test_of_a_node_that_loses_power_in_the_middle_what_came_is_kept(pair, tmp_pa
     assert nodes_of(tmp_path / "got")["node02"]["state"] == "complete"
 
 
+@pytest.mark.usefixtures("with_pcs")
 def test_a_cluster_that_is_down_gives_what_is_on_the_disk(pair, tmp_path):
     pair("cluster", "node02", "stop")
     try:
@@ -142,6 +143,7 @@ def assert_same(lab, node, before, within_s=120):
     assert sorted(set(after) ^ set(before)) == []
 
 
+@pytest.mark.usefixtures("with_pcs")
 def test_nothing_is_left_on_a_node(pair, tmp_path):
     before = leftovers(pair, "node02")
     done = pair.collect("-n", "node02", tmp_path / "got")
@@ -151,7 +153,6 @@ def test_nothing_is_left_on_a_node(pair, tmp_path):
 
 @pytest.mark.parametrize("how", ["Ctrl-C", "the ssh is killed"])
 def test_nothing_is_left_when_it_is_broken_off(pair, how, tmp_path):
-    before = leftovers(pair, "node02")
     # A wait that cannot end keeps the node busy.
     command = pair.collect_command("-n", "node02", "--wait", "60", "-v", tmp_path / "got")
     pair(

@@ -4,8 +4,6 @@ import time
 
 import pytest
 
-from tests.lab.test_node_unchanged import look
-
 pytestmark = pytest.mark.cluster
 NODES = ("node01", "node02")
 HOME = "/var/lib/ha-report"
@@ -19,7 +17,7 @@ runuser -u hacluster -- ln -s /run/private /var/log/pacemaker/x.log"""
 @pytest.fixture
 def watching(pair):
     """The lab, switched on, with a resource on node01; the files of the nodes as they were before."""
-    pair("reset")
+    pair.clear()
     for node in NODES:
         pair.install_on(node)
     pair("crm", "configure", *RESOURCE)
@@ -35,8 +33,11 @@ def watching(pair):
 
 def names_of(lab, node):
     """Return the files that a node has, but for logs, and what the cluster and Python write all the time."""
-    volatile = ("/var/log", "/var/lib/pacemaker", "/dev/shm", "/opt", "/run", "/usr/lib/python3")  # noqa: S108
-    return {name for name in look(lab, node)["files"] if not name.startswith(volatile)}
+    volatile = "-path /var/log -o -path /var/lib/pacemaker -o -path /dev/shm -o -path /usr/lib/python3*"
+    command = f"find /dev /etc /home /root /tmp /usr /var ( {volatile} ) -prune -o -print"
+    names = set(lab("exec", node, *command.split(), check=False).splitlines())  # a file may go meanwhile
+    assert {"/etc/passwd", "/var/lib"} <= names
+    return names
 
 
 def bundles(lab, node):
@@ -51,6 +52,7 @@ def wait_for_bundle(lab, node, within_s=600):
     return found
 
 
+@pytest.mark.usefixtures("with_pcs")
 def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     lab, before = watching
     assert bundles(lab, "node01") == ["Nothing has failed since automatic collection was enabled."]
