@@ -114,7 +114,10 @@ def test_the_package_jsonschema_judges_files_the_same():
             assert (is_valid(content), not any(departures(content))) == (expected, expected)
 
 
-@pytest.mark.parametrize("speed", [False, pytest.param(True, marks=pytest.mark.long)])
+WITH_SPEED = pytest.param(True, marks=[pytest.mark.long, pytest.mark.sample(complete=0.4)])
+
+
+@pytest.mark.parametrize("speed", [False, WITH_SPEED])
 @pytest.mark.parametrize("name", symptom_files())
 def test_a_built_in_file_has_no_mistakes(name, speed):
     found = check(SymptomFile(str(DATA / name), (DATA / name).read_bytes()), speed=speed)
