@@ -96,7 +96,7 @@ JOURNAL = (
          needs="journalctl"),
 )  # fmt: skip
 
-# A report rarely needs these, so they are sent last, and do not come from a slow node.
+# A report rarely needs these, so they come last, and not from a slow node.
 EXTRAS = (
     # crm_configure.txt is not here: ha_report.commands.collect_derived_files makes it from the CIB.  pcs is slow, and its
     # output is the same on all nodes, so only the DC runs it.  For users other than root, pcs asks pcsd.  `pcs status
@@ -124,8 +124,6 @@ done""", NOTHING, 60, slow=True, needs="gdb"),
     show_file "$file" qb-blackbox /proc/self/fd/0
 done""", "qb-blackbox: two files /dev/shm/qb-create_from_file-* while it runs", 30, slow=True, needs="qb-blackbox"),
 )  # fmt: skip
-# Each takes as long as all other items together, so a fast node begins them once the newest lines are sent.
-EARLY = ("pcs_config.txt", "pcs_status.txt")
 
 NETWORK = (
     Item("ip_addr.txt", "ip addr show", NOTHING),

@@ -16,11 +16,10 @@
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.
 
 : "${from:=0}" "${to:=0}" "${asked:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${nodes=}" "${lanes:=4}" "${stamp=}"
-: "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}" "${piece_bytes=}" "${early_phase=}"
+: "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}" "${piece_bytes=}"
 
 piece_bytes=2097152  # of a log, that the private folder holds at a time
 slow_after=30        # seconds that the items of a slow node take; those of a healthy one take 1 to 3
-fast_within=3        # seconds in which a node that is not busy sends the status and the newest lines
 
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/sbin
 export LC_ALL PATH
@@ -31,7 +30,7 @@ umask 077
 # Runs an item of a phase, given as file, limit in seconds, function, and the programs or paths of which it needs one.
 # All lanes go through the list, and the first to get to an item takes it.
 item() {
-    [ "${only_item:-$1}" = "$1" ] && claim "$box/taken.$1" || return 0
+    claim "$box/taken.$1" || return 0
     item_file=$1 item_limit=$2 item_function=$3
     shift 3
     stamp
@@ -81,39 +80,16 @@ send_from_box() {
     tar -cf - -C "$box" "$@" | compress
 }
 
-open_phase() {
-    make_box "$1"
-    : >"$box/finished"
-    phase_pids=''
-}
-
-# Starts the lane $2 of the phase $1, for all items or for the item $3.
-add_lane() {
-    ( begin_lane "$2"; only_item=${3-}; "items_$1" ) 9<&- >/dev/null &
-    phase_pids="$phase_pids $!"
-}
-
-# Begins the items $2... of the later phase $1 now, if the node is fast and has a second processor.  They are sent with
-# their phase.
-begin_early() {
-    stamp
-    [ $((${stamp%.*} - main_began)) -le $fast_within ] && [ ! -e "$work/stuck" ] && [ "$(nproc)" -gt 1 ] || return 0
-    early_phase=$1
-    shift
-    open_phase "$early_phase"
-    for early_item; do add_lane "$early_phase" "$early_item" "$early_item"; done
-    early_pids=$phase_pids
-} 2>/dev/null
-
 # Runs and sends the items of the phase $1, which the function items_$1 lists.  While one takes long, `watch` wakes this
 # shell to send the others.
 phase() {
-    if [ "$1" = "$early_phase" ]; then box=$work/$1 phase_pids=$early_pids; else open_phase "$1"; fi
+    make_box "$1"
+    : >"$box/finished"
     stamp
-    phase_began=${stamp%.*} phase_sent=0 phase_lane=0
+    phase_began=${stamp%.*} phase_sent=0 phase_lane=0 phase_pids=''
     while [ $phase_lane -lt "$lanes" ]; do
-        add_lane "$1" $phase_lane
-        phase_lane=$((phase_lane + 1))
+        ( begin_lane $phase_lane; "items_$1" ) 9<&- >/dev/null &
+        phase_pids="$phase_pids $!" phase_lane=$((phase_lane + 1))
     done
     echo "$1" >"$work/taking"
     for phase_pid in $phase_pids; do
@@ -306,8 +282,6 @@ main() {
     choose_switcher
     note_closed_folders
     note_groups hacluster  # it owns the folders of Pacemaker
-    stamp
-    main_began=${stamp%.*}
     now=$(date +%s) this_node=$(uname -n) own_id=$(id -u) items_took=0
     # The window is given by the clock of the machine that collects.  If this node's clock differs by more than a minute,
     # the window is shifted.  A slow login looks like a clock that is ahead, and must not cost the start of the window.

@@ -77,11 +77,7 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     flow = _flow(phases, folders, logs=logs)
     if window.is_open and "phase status" in flow:
         flow.insert(flow.index("phase status") + 1, "end_window_now")
-    if only is not None:
-        flow.insert(0, "patient=yes")
-    elif "phase cluster" in flow:
-        flow.insert(flow.index("phase cluster"), f"! have pcs || begin_early extras {' '.join(collected_items.EARLY)}")
-    return assembled(window, phases, flow, key)
+    return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 
 def for_paths(window: Window, paths: Collection[str], key: str) -> str:

@@ -65,8 +65,7 @@ def test_the_nodes_and_the_description_are_told_which_configurations_to_gather(a
 def test_a_program_sends_the_most_valuable_first():
     steps = flow(program(Window(0, 0, 0)))
     assert steps[:3] == ["phase status", "journal", "logs"]
-    assert steps[3].endswith("begin_early extras pcs_config.txt pcs_status.txt")
-    assert steps[4:8] == ["phase cluster", "phase node", "phase needs", "phase files"]
+    assert steps[3:7] == ["phase cluster", "phase node", "phase needs", "phase files"]
     assert steps[-4].startswith("{ folder pengine ")
     assert steps[-3:] == ["older_journal", "older_logs", "phase extras"]
 

@@ -141,30 +141,6 @@ def test_what_a_report_rarely_needs_is_skipped_on_a_slow_node(only, status, run,
     assert came.get(("err", "verify.txt"), "").strip() == (bundle.SPARED if status == "skipped" else "")
 
 
-@pytest.mark.parametrize(
-    ("node", "is_early"),
-    [
-        pytest.param(":", True, id="fast"),
-        pytest.param("fast_within=-1", False, id="busy"),
-        pytest.param(': >"$work/stuck"', False, id="stuck"),
-        pytest.param("nproc() { echo 1; }", False, id="one processor"),
-    ],
-)
-@pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_a_fast_node_begins_the_longest_items_early_and_sends_them_last(shell, node, is_early, run):
-    once = 'echo ran >>"$work/{0}"; cat "$work/{0}"'.format
-    wait = 'for _ in $(seq 200); do [ -s "$work/long" ] && break; sleep 0.1; done' if is_early else "sleep 0.5"
-    phases = {
-        "first": (Item("first.txt", f'{wait}; ls "$work" | grep -x -e long -e short; echo .', limit_s=60),),
-        "last": (Item("short.txt", once("short")), Item("long.txt", once("long"))),
-    }
-    flow = ["fast_within=600; nproc() { echo 2; }", node, "begin_early last long.txt", "phase first", "phase last"]
-    came, _ = run(shell, assembled(window(), phases, flow))
-    outputs = {name: text for (kind, name), text in came.items() if kind == "out"}
-    assert outputs == {"first.txt": b"long\n" * is_early + b".\n", "short.txt": b"ran\n", "long.txt": b"ran\n"}
-    assert next(iter(outputs)) == "first.txt"
-
-
 def test_what_was_skipped_on_a_slow_node_is_a_note_and_no_failure():
     node = NodeRecord("node01", "complete", items=[ItemRecord("verify.txt", "skipped", problem=bundle.SPARED)])
     manifest = bundle.Manifest("1", None, None, None, None, nodes=[node])
