@@ -16,6 +16,7 @@ from __future__ import annotations
 import re
 import time
 from datetime import datetime, timedelta, timezone, tzinfo
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
@@ -147,6 +148,7 @@ def _again(time_us: int, dated: bool) -> TimeWord:
     return TimeWord(time_us, dated=dated)
 
 
+@lru_cache(maxsize=64)  # a log that jumps by an hour is tried in 15 zones, and dateutil keeps 8
 def named_zone(name: str) -> tzinfo | None:
     """Return the zone that `name` means: "Asia/Tokyo", "UTC", "+09:00"; None where there is none."""
     found = re.match(r"([+-])(\d\d):?(\d\d)$", name)

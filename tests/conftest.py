@@ -23,7 +23,6 @@ from typing import NamedTuple
 
 import hypothesis
 import pytest
-from dateutil import tz
 
 ROOT = Path(__file__).resolve().parent.parent
 SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
@@ -44,7 +43,6 @@ gc.set_threshold(50_000)  # the program raises it, too: it makes many rows and f
 # Logs without a zone are read in that of the machine, and developers live everywhere.
 os.environ["TZ"] = "UTC"
 time.tzset()
-tz.gettz.set_cache_size(32)  # a log that jumps by an hour is tried in 15 zones, and dateutil keeps 8
 
 # The same examples in every run: a failure in CI is a failure here, too.
 hypothesis.settings.register_profile("ha-report", derandomize=True, deadline=None)

@@ -11,14 +11,14 @@ from ha_report.incident.phrases import MOST_LISTED, listed
 from ha_report.reading import read_incident
 
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run
-NODES = [f"node{CHANCE.random()}" for _ in range(450)]
+NODES = [f"node{CHANCE.random()}" for _ in range(3000)]
 CIB = "<cib epoch='1'><configuration><nodes>" + "".join(f"<node id='{n}' uname='{n}'/>\n" for n in NODES)
 
 
 @pytest.fixture
 def bundle(tmp_path):
     (tmp_path / "node01").mkdir()
-    (tmp_path / "node01/cib.xml.gz").write_bytes(gzip.compress(CIB.encode())[:-450])
+    (tmp_path / "node01/cib.xml.gz").write_bytes(gzip.compress(CIB.encode())[:-3000])
     (tmp_path / "node01/ha-log").write_text("Nov 23 02:01:10 node01 pacemakerd[1]: notice: Starting Pacemaker 2.1\n")
     return tmp_path
 

@@ -3,6 +3,8 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_nodes, determine_online_status).
 """
 
+from bisect import insort
+
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option
@@ -16,8 +18,7 @@ def add_node(moment: Moment, name: str, identifier: str, *, is_remote: bool, sco
     """Add a node to those of the cluster, which are in the order of their names."""
     node = Node(identifier, name, is_remote, score=score)
     node.attributes["#kind"] = "remote" if is_remote else "cluster"
-    moment.nodes.append(node)
-    moment.nodes.sort(key=lambda known: natural_order(known.name))
+    insort(moment.nodes, node, key=lambda known: natural_order(known.name))
     return node
 
 
