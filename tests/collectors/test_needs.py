@@ -10,6 +10,7 @@ from datetime import timezone
 import pytest
 
 from collectors.node import shared_paths
+from collectors.node.collected_items import ITEMS
 from collectors.node.program import Window, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
 from ha_report.incident.lines.named_things import _PATH
@@ -334,3 +335,10 @@ def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, ru
     came, _ = run(["dash"], for_paths(Window(now, now, now), asked["b"], KEY))
     assert came["out", "paths.txt"].startswith(f"missing\t{odd}\n".encode())
     assert not (tmp_path / "ran").exists()
+
+
+def test_a_log_that_a_configuration_names_is_gathered_unless_it_came_already(node):
+    usual, other = (node.write(f"var/log/{name}.log", f"line of {name}\n") for name in ("usual", "other"))
+    node.write("work/service_logs.txt", f"==> {usual}\nline of usual\n")
+    text = node.run(f"configured_paths() {{ one_a_line {usual} {other}; }}; {ITEMS['more_service_logs.txt'].command}")
+    assert text == f"==> {other}\nline of other\n\n"
