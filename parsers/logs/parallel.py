@@ -135,8 +135,9 @@ def _read(task: _Task) -> ParsedLog:
 def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
     """Yield whole logs, joined from their parts."""
     for number, of_log in groupby(parts, key=lambda done: done[0].number):
-        whole = next(of_log)[1]
-        for _, part in of_log:
+        pieces = (part for _, part in of_log)
+        whole = next(pieces)
+        for part in pieces:
             join(whole, part)
             event_limit.make_room(whole)
         yield _completed(logs[number], whole, jobs)
