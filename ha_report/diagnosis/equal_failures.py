@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 
 from ha_report.diagnosis.investigation.hypothesis import Basis
-from ha_report.incident.event_lookups import OF_MACHINE, between
+from ha_report.incident.event_lookups import OF_MACHINE, between, time_or_end
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import shape_of
@@ -56,5 +56,5 @@ def _messages(incident: Incident, failure: Failure) -> frozenset[str]:
 
 @per_incident
 def _events_of_machine(incident: Incident, node: str | None) -> list[Event]:
-    found = (event for event in incident.event_rows if event.program in OF_MACHINE and event.time_us is not None)
-    return sorted((event for event in found if event.writer == node), key=lambda event: event.time_us or 0)
+    own = [event for event in incident.event_rows if event.program in OF_MACHINE and event.writer == node]
+    return sorted(own, key=time_or_end)

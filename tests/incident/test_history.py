@@ -151,11 +151,11 @@ def test_a_clock_that_is_wrong_after_a_boot_makes_nothing_run_twice(read, blue, 
     assert (doubles(incident), whereabouts(incident, "web").running) == ((), (last,))
 
 
-@pytest.mark.parametrize(("ring", "twice"), [("1.2c", 0), ("2.28", 1)])
-def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(read, ring, twice):
+@pytest.mark.parametrize(("ring", "boot", "twice"), [("1.2c", 80, 0), ("2.28", 80, 1), ("1.2c", 1, 1)])
+def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(read, ring, boot, twice):
     formed = "[TOTEM ] A new membership ({}) was formed. Members joined: 2"
     red = start(0), lost(20, "blue"), corosync(100, "red", formed.format("1.2c")), back(100, "blue"), stop(103)
-    blue = stack_started(80, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
+    blue = stack_started(boot, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
     assert (len(doubles(incident)), whereabouts(incident, "web").running) == (twice, ("blue",))
     assert sum(" moved " in step.sentence for step in steps(incident)) == 1 - twice

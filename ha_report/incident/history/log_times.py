@@ -99,9 +99,12 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
 def _before_return(incident: Incident, departure: Departure) -> Iterator[tuple[Event, int]]:
     """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
 
-    That shows in the time at which both logged the same membership.
+    That shows in the time at which both logged the same membership.  It takes a restart: the sides of a split count
+    their memberships on their own.
     """
     node, back_us = departure.node, departure.back_us or 0
+    if not logged_by(incident, node, departure.time_us, back_us, _BOOT):
+        return
     seen = logged_by(incident, departure.reports[0].writer, back_us - SECOND, back_us + SECOND, "membership")
     rings = {event.value: _time(event) for event in seen if event.value and "Members[" not in event.text}
     own = logged_by(incident, node, max(departure.time_us, back_us - _STEP), back_us - _SKEW, "membership")
