@@ -187,14 +187,14 @@ def small(table):
 def dense(table):
     """Pacemaker's own log, of which 8 % are events."""
     path = table.log("detail", 250 * MB)
-    costs = table.measure(table.report(path), 1, {"show": table.shown(path)})
+    costs = table.measure(table.report(path), 3, {"show": table.shown(path)})
     table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", NO_SLOWER, table.of_checkouts(costs))
     table.row("the same, `show` against `analyze`", "0.5", table.beside_reports(costs, "show"))
 
 
 def debug(table):
     """A debug log in which nothing fails."""
-    costs = table.measure(table.report(table.bundle("debug", table.scaled(200 * MB))), 1)
+    costs = table.measure(table.report(table.bundle("debug", table.scaled(200 * MB))), 3)
     table.row(f"{table.named(200 * MB)} of debug log", NO_SLOWER, costs)
     table.row("the same, peak memory", "250 MB", costs, "megabytes")
 
@@ -209,7 +209,7 @@ def growth(table):
     ):
         many = max(table.scaled(most), 10)
         few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
-        costs = table.measure(table.report(table.bundle(kind, many)), 1, few)
+        costs = table.measure(table.report(table.bundle(kind, many)), 3, few)
         table.row(f"{many:,} {words}", f"{NO_SLOWER}; 11 × a tenth", costs)
 
 
@@ -252,7 +252,7 @@ def plain(table):
         ("syslog", 100 * MB, table.log("syslog", 100 * MB)),
         ("debug log", 20 * MB, table.bundle("debug", table.scaled(20 * MB))),
     ):
-        costs = table.measure(table.report(path, without=FAST), 1)
+        costs = table.measure(table.report(path, without=FAST), 3)
         table.row(f"{table.named(size)} of {name} without `fast`", NO_SLOWER, costs)
 
 
