@@ -71,16 +71,29 @@ def findings_on(
 
     `conclude` says what the rule sees in failures with the same explanation, and `following` which others followed from them.
     """
-    between = first_and_latest(incident)
-    if all(failure in between for failure in failures):
-        ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(between[each] for each in failures), strict=True))
-        known, key = _findings_on_ends(incident), (conclude.func, *conclude.keywords.items(), ends)
-        if key not in known:
-            known[key] = [each for end in ends for each in _explained(incident, [*end], conclude, following)]
-        if len(known[key]) == len(ends) and len({(each.confidence, cause_of(each)) for each in known[key]}) == 1:
-            yield _draft(incident, failures, _as_before(incident, failures, known[key][0]), following(failures))
-            return
-    yield from _explained(incident, failures, conclude, following)
+    if first := _first_of_equal(incident, failures, conclude, following):
+        yield _draft(incident, failures, _as_before(incident, failures, first), following(failures))
+    else:
+        yield from _explained(incident, failures, conclude, following)
+
+
+def _first_of_equal(
+    incident: Incident,
+    failures: list[Failure],
+    conclude: partial[Finding],
+    following: Callable[[list[Failure]], Iterable[Failure]],
+) -> Finding | None:
+    """Return the finding on the first of many equal failures, if these lie in between and the latest has the same cause."""
+    ends_of = first_and_latest(incident)
+    if not all(failure in ends_of for failure in failures):
+        return None
+    ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[each] for each in failures), strict=True))
+    cache, key = _findings_on_ends(incident), (conclude.func, *conclude.keywords.items(), ends)
+    if key not in cache:
+        cache[key] = [each for end in ends for each in _explained(incident, [*end], conclude, following)]
+    findings = cache[key]
+    have_one_cause = len({(each.confidence, cause_of(each)) for each in findings}) == 1
+    return findings[0] if have_one_cause and len(findings) == len(ends) else None
 
 
 @per_incident

@@ -1,11 +1,11 @@
 """Finds the failures that recur with the same message: of many, only the first and the latest have to be explained."""
 
-from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.incident.event_lookups import OF_MACHINE, between, time_or_end
 from ha_report.incident.finding import Finding
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import shape_of
 from ha_report.incident.model import Event
@@ -36,10 +36,7 @@ def cause_of(finding: Finding) -> tuple[str | None, ...]:
 
 
 def _many(candidates: Iterable[Failure], key: Callable[[Failure], Hashable]) -> list[list[Failure]]:
-    groups = defaultdict(list)
-    for failure in candidates:
-        groups[key(failure)].append(failure)
-    return [group for group in groups.values() if len(group) > FEW]
+    return [group for group in grouped(candidates, key).values() if len(group) > FEW]
 
 
 def _result(failure: Failure) -> Hashable:
