@@ -1,84 +1,78 @@
-"""Has a node ask a fence device for the power state of another node, as Pacemaker's fencer would pass the arguments.
+"""Has a node ask a fence device for the power state of another node, as Pacemaker's fencer would.
 
-Nothing can be switched: the action is always "status", and only agents are run whose source shows that this action only
-reads.  The node takes the parameters from its own CIB, and gives them to the agent on standard input.
-
-Sources: `make_args()` in lib/fencing/st_actions.c and lib/common/cib_secrets.c of Pacemaker; `fence_action()` and
-`_parse_input_stdin()` in lib/fencing.py of fence-agents, and `main()` and `get_power_status()` of each agent.
+Nothing can be switched: the action is always "status", and agents, parameters and values are limited to those of
+fence_parameters.py.  The node takes the values from its own CIB; its part is node/fence_trial.sh.
 """
 
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
+from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left_out, runs_a_program
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
 from collectors.node.program import Window, assembled
+from ha_report.translation import Phrase
 
-# Never the action "monitor": with it, fence_azure_arm may unfence a node.  fence_halab is that of this project's lab.
-HARMLESS_AGENTS = frozenset(
-    f"fence_{name}"
-    for name in (
-        "ipmilan ipmilanplus idrac imm ilo ilo2 ilo3 ilo4 ilo5 ilo_mp ilo_ssh ilo3_ssh ilo4_ssh ilo5_ssh drac5 redfish"
-        " cisco_ucs lpar apc apc_snmp tripplite_snmp eaton_snmp virsh vmware_rest vmware_soap rhevm pve aws gce azure_arm"
-        " sbd dummy halab"
-    ).split()
-)
 ON, OFF = 0, 2  # exit statuses of the action
-_LIMIT_S = 60  # Pacemaker's default for pcmk_status_timeout
+_LONGEST_WAIT_S = 180
+_DEFAULT_TIMEOUT_S = 60  # Pacemaker's for all actions of a device
 _MOST_BYTES = 1 << 16
-_FILE = "answer.txt"
-# Only plain names are passed on.  No action under any name, no delay, and no debugging, which prints passwords.
-_PASSED = re.compile(
-    r"(?!(?i:action|option|nodename|delay|verbose.*|debug.*|provides|pcmk_.*|CRM_meta_.*)$)[A-Za-z][\w-]*", re.ASCII
-)
-_SCRIPT = r"""
-find_agent stonith - "$agent"
-[ -x "$agent_file" ] || { printf '%s\n' "$agent is not installed, or not executable" 'exit 127'; exit 0; }
-newline='
-' arguments='' secrets='' has_plug=''
-for name in $names; do
-    given=$(step crm_resource --resource "$device" --get-parameter "$name") || { echo "$name could not be read from the CIB"; exit 0; }
-    [ "$given" != lrm:// ] || given=$(copy "/var/lib/pacemaker/lrm/secrets/$device/$name") ||
-        { printf '%s\n' "the secret $name is not stored on this node" 'exit 1'; exit 0; }
-    case $given in *[[:cntrl:]]*) echo "$name has a control character"; exit 0 ;; esac
-    case $name:$given in
-    pcmk_host_argument:*) case $given in port | plug | none | nodename | ip | ipaddr | uuid) plug_name=$given ;; esac; continue ;;
-    port:dynamic | plug:dynamic | *:) continue ;;
-    port:* | plug:*) has_plug=yes ;;
-    *[Pp]ass* | *[Ss]ecret* | *[Tt]oken* | *[Kk]ey* | community:*) secrets="$secrets$given$newline" ;;
-    esac
-    arguments="$arguments$name=$given$newline"
-done
-[ -n "$has_plug" ] || [ "$plug_name" = none ] || arguments="$plug_name=$plug$newline$arguments"
-ask() { printf 'nodename=%s\n%saction=status\n' "$target" "$arguments" | "$agent_file"; }
-said=$(ask 2>&1)
-result=$?
-set -f
-IFS=$newline
-for secret in $secrets; do
-    rest=$said said=''
-    while case $rest in *"$secret"*) ;; *) false ;; esac; do said="$said${rest%%"$secret"*}******" rest=${rest#*"$secret"}; done
-    said=$said$rest
-done
-printf '%s\nexit %s\n' "$said" "$result"
-"""
+_HOST_ARGUMENTS = ("port", "plug", "nodename", "ip", "ipaddr", "uuid")  # the names under which a plug may be passed
 _NOISE = re.compile(r"^\s*$|Please use '-h'|Ignoring unknown option|^Traceback|^\s|Warning")
 _TIME_AND_LEVEL = re.compile(r"^[\d :,-]{19,24}[A-Z]+: ")
 
 
 def ask(
-    access: ssh.Access, node: str | None, device: str, agent: str, target: str, *, plug: str, parameters: Iterable[str]
+    access: ssh.Access,
+    node: str | None,
+    device: str,
+    agent: str,
+    target: str,
+    *,
+    plug: str,
+    parameters: Iterable[str],
+    timeout_s: int = _DEFAULT_TIMEOUT_S,
 ) -> tuple[int | None, str]:
-    """Return the agent's exit status and its last words; None with the reason if it was not run.
+    """Return the agent's exit status and its last words; None with the reason if the device was not tried.
 
-    `node` is None for this machine.  `parameters` are the names of those of the device.
+    `node` is None for this machine.  `parameters` are the names of those of the device, and `timeout_s` is how long the
+    cluster would wait for it.
     """
+    names = list(parameters)
+    passed = [name for name in names if not is_left_out(name)]
+    if reason := _reason_against(agent, passed, target, plug):
+        return None, reason
+    values = {
+        "device": device,
+        "agent": agent,
+        "target": target,
+        "plug": plug,
+        "shapes": _shapes(agent, passed),
+        "plug_shapes": _shapes(agent, _HOST_ARGUMENTS),
+        "has_host_argument": "yes" if "pcmk_host_argument" in names else "",
+    }
+    settings = " ".join(f"{name}={shlex.quote(value)}" for name, value in values.items())
+    return _answer(access, node, f"{settings}\ntry_fence_device", timeout_s)
+
+
+def _reason_against(agent: str, names: Sequence[str], target: str, plug: str) -> str | None:
+    """Return why a device must not be tried, as far as that is clear without the values of its parameters."""
     if agent not in HARMLESS_AGENTS:
-        return None, f"ha-report does not know that the status action of {agent} only reads"
-    if not (plug + target).isprintable():
-        return None, "its plug has a control character"
+        return Phrase("ha-report does not know that the status action of {agent} only reads", agent=agent)
+    if name := next(filter(runs_a_program, names), None):
+        return Phrase("its parameter {name} names a program that the agent would run as root", name=name)
+    if name := next((name for name in names if harmless_shape(agent, name) is None), None):
+        return Phrase("ha-report does not know that its parameter {name} is harmless", name=name)
+    return None if (plug + target).isprintable() else _refusal("value", "plug")
+
+
+def _shapes(agent: str, names: Iterable[str]) -> str:
+    return "\n".join(f"{name} {harmless_shape(agent, name)}" for name in names)
+
+
+def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) -> tuple[int | None, str]:
     texts, statuses = [""], [""]
 
     def receive(arrival: stream.Arrival) -> None:
@@ -87,17 +81,36 @@ def ask(
         elif arrival.kind == "status":
             statuses.append(arrival.text())
 
-    names = " ".join(name for name in parameters if _PASSED.fullmatch(name) or name == "pcmk_host_argument")
-    values = {"device": device, "agent": agent, "target": target, "plug": plug, "names": names, "plug_name": "port"}
-    settings = " ".join(f"{name}={shlex.quote(value)}" for name, value in values.items())
-    text = assembled(Window(0, 0, 0), {"trial": (Item(_FILE, settings + _SCRIPT, limit_s=_LIMIT_S),)}, ["phase trial"])
-    if problem := Conversation(access, node, receive, lambda _: None).run(text):
+    item = Item("answer.txt", command, limit_s=min(timeout_s, _LONGEST_WAIT_S))
+    program = assembled(Window(0, 0, 0), {"trial": (item,)}, ["phase trial"])
+    if problem := Conversation(access, node, receive, lambda _: None).run(program):
         return None, problem
-    if "timed-out" in "".join(statuses):
-        return 1, f"no answer within {_LIMIT_S} s"
-    *lines, last = texts[-1].splitlines() or ["the node gave no answer"]
+    if "timed-out" not in "".join(statuses):
+        return _result(texts[-1])
+    if timeout_s > item.limit_s:
+        return None, Phrase(
+            "ha-report gave up after {waited} s, but the cluster would wait {timeout} s",
+            waited=item.limit_s,
+            timeout=timeout_s,
+        )
+    return 1, f"no answer within {timeout_s} s"
+
+
+def _result(output: str) -> tuple[int | None, str]:
+    *lines, last = output.splitlines() or [Phrase("the node gave no answer")]
+    if refused := re.fullmatch(r"refused (\S+) (\S*)", last):
+        return None, _refusal(*refused.groups())
     if not re.fullmatch(r"exit \d{1,3}", last):
         return None, last
     said = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
     status = int(last.removeprefix("exit "))
     return status, said[-1] if said else f"exit status {status}, without a message"
+
+
+def _refusal(why: str, name: str) -> str:
+    """Return in words why the node did not run the agent."""
+    if why == "not-root":
+        return Phrase("only root can run the agent as the cluster does")
+    if why == "unread":
+        return Phrase("its parameter {name} could not be read from the CIB", name=name)
+    return Phrase("ha-report does not know that the value of its parameter {name} is harmless", name=name)

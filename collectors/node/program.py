@@ -132,6 +132,7 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
     parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
     parts += [_text("audit.sh")] if "audit" in phases else []
+    parts += [_text("fence_trial.sh")] if "trial" in phases else []
     number = 0
     for name, rows in phases.items():
         if name == "journal":

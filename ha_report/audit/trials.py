@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.audit.cause import Cause
 from ha_report.diagnosis.advice import Command, list_fence_plugs, try_fence_device
 from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
-from ha_report.diagnosis.checks.fencing import devices_for, plug_of
+from ha_report.diagnosis.checks.fencing import devices_for, fencing_timeout_ms, plug_of
 from ha_report.incident.audit_result import Answer, Trial
 from ha_report.incident.configuration_lookups import agent_type, resource_of
 from ha_report.incident.incident import Incident
@@ -25,6 +25,7 @@ class Question(NamedTuple):
     node: str
     plug: str
     parameters: tuple[str, ...]
+    timeout_s: int  # of a fencing, which begins with the same question
 
 
 def questions_of(incident: Incident) -> Iterator[Question]:
@@ -42,7 +43,8 @@ def questions_of(incident: Incident) -> Iterator[Question]:
                 for node in dict.fromkeys([*(node for node in able if node in instance.active_on), *following]):
                     names = tuple(parameters_on(cib.moment, instance, node))
                     agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
-                    yield Question(device.id, agent, target.name, node.name, plug, names)
+                    timeout_s = max(fencing_timeout_ms(incident, device) // 1000, 1)
+                    yield Question(device.id, agent, target.name, node.name, plug, names, timeout_s)
 
 
 def refusal(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> Cause | None:

@@ -22,6 +22,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import shortened
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
+from ha_report.translation import Phrase
 from reports.audit import for_programs, terminal, words
 from reports.language import language_of
 
@@ -143,11 +144,14 @@ def _tried(incident: Incident, user: str | None, ssh_config: str | None, *, sudo
 
     access, trials = Access(config=ssh_config, user=user, sudo=sudo), []
     answers = {fence_trial.ON: Answer.ON, fence_trial.OFF: Answer.OFF, None: Answer.NOT_ASKED}
-    for device, agent, target, node, plug, parameters in questions_of(incident):
+    for device, agent, target, node, plug, parameters, timeout_s in questions_of(incident):
         place = None if node == this_node() else node
-        status, said = fence_trial.ask(access, place, device, agent, target, plug=plug, parameters=parameters)
+        status, said = fence_trial.ask(
+            access, place, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s
+        )
         answer = answers.get(status, Answer.FAILED)
-        trials.append(Trial(device, target, node, answer, "" if answer in (Answer.ON, Answer.OFF) else shortened(said)))
+        detail = said if isinstance(said, Phrase) else shortened(said)
+        trials.append(Trial(device, target, node, answer, "" if answer in (Answer.ON, Answer.OFF) else detail))
     return trials
 
 

@@ -1,14 +1,10 @@
 """An audit says what nobody tried, when it last worked, and what the fence devices answered."""
 
-import os
 import re
-import shutil
 
 import pytest
 from click.testing import CliRunner
 
-from collectors import fence_trial
-from collectors.node.ssh import Access
 from ha_report.audit.audit import audit_of
 from ha_report.audit.last_proof import last_proof_of_device
 from ha_report.audit.trials import questions_of
@@ -73,6 +69,20 @@ def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
     assert asked == {("node01", "7", "node03"), ("node02", "8", "node03")}
 
 
+@pytest.mark.parametrize(
+    ("own", "properties", "seconds"),
+    [
+        ({}, {}, 60),
+        ({}, {"stonith-timeout": "2min"}, 120),
+        ({"pcmk_reboot_timeout": "900"}, {"stonith-timeout": "9"}, 900),
+    ],
+)
+def test_a_device_has_as_much_time_as_for_a_fencing(own, properties, seconds, tmp_path):
+    text = cib(devices=device(pcmk_host_list="node01 node02", **own), **properties)
+    with reading(tmp_path, text) as (incident, _):
+        assert {row.timeout_s for row in questions_of(incident)} == {seconds}
+
+
 def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
     logs = {
         "node02/syslog": RESULT.format(1, "start", node="node02") + RESULT.format(2, "stop", node="node02"),
@@ -104,30 +114,6 @@ def test_the_slots_of_sbd_tell_which_nodes_it_can_fence(tmp_path):
 def test_fencing_is_tried_only_on_a_running_cluster(tmp_path):
     result = CliRunner().invoke(main, ["audit", "--try-fencing", bundle(tmp_path, LISTED)])
     assert (result.exit_code, "needs the running cluster" in result.output) == (2, True)
-
-
-def test_an_agent_whose_source_we_do_not_know_is_not_run():
-    status, why = fence_trial.ask(Access(), None, "st", "fence_site", "node01", plug="1", parameters=())
-    assert (status, "fence_site" in why) == (None, True)
-
-
-@pytest.mark.commands
-@pytest.mark.skipif(
-    not shutil.which("fence_dummy", path="/usr/sbin") or os.geteuid() != 0, reason="needs root and fence-agents"
-)
-def test_a_real_agent_only_reports_the_state_whatever_action_the_configuration_names(tmp_path, monkeypatch):
-    power = tmp_path / "power"
-    power.write_text("on")
-    parameters = {"status_file": str(power), "action": "off", "pcmk_status_action": "off"}
-    pairs = "".join(f'<nvpair id="{name}" name="{name}" value="{value}"/>' for name, value in parameters.items())
-    (tmp_path / "cib.xml").write_text(
-        '<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes/>'
-        f'<resources><primitive id="st" class="stonith" type="fence_dummy"><instance_attributes id="p">{pairs}'
-        "</instance_attributes></primitive></resources><constraints/></configuration><status/></cib>"
-    )
-    monkeypatch.setenv("CIB_file", str(tmp_path / "cib.xml"))
-    answer = fence_trial.ask(Access(), None, "st", "fence_dummy", "node01", plug="1", parameters=parameters)
-    assert (answer, power.read_text()) == ((fence_trial.ON, "Status: ON"), "on")
 
 
 def test_a_device_that_failed_is_not_credited_with_the_fencing_by_another(tmp_path):

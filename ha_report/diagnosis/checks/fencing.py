@@ -250,14 +250,28 @@ def _fence_delay(incident: Incident) -> Verdicts:
         yield Fault("none", [device.source for device in switches], steps, devices=listed(row.id for row in switches))
 
 
+def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
+    """Return how long the cluster waits for a device to fence a node."""
+    return milliseconds(_timeout_setting(incident, device)[1]) or _DEFAULT_FENCING_MS
+
+
+def _own_timeout(incident: Incident) -> str:
+    return "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+
+
+def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
+    own = _own_timeout(incident)
+    return (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+
+
 @check("fence-timeout", needs_configuration, _needs_fencing)
 def _fence_timeout(incident: Incident) -> Verdicts:
-    own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    own = _own_timeout(incident)
     for device in devices(incident):
-        name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+        name, value = _timeout_setting(incident, device)
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
         least_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
-        if (milliseconds(value) or _DEFAULT_FENCING_MS) >= least_ms:
+        if fencing_timeout_ms(incident, device) >= least_ms:
             yield PASSED
             continue
         enough = f"{(least_ms + _DEFAULT_FENCING_MS) // 1000}s"
