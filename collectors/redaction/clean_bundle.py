@@ -20,6 +20,8 @@ from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import LOOKED_AT, Pseudonyms
+from collectors.redaction.settings.sections import Sections, has_configuration
+from collectors.redaction.settings.shapes import KnownNames
 from ha_report.files import bundle
 from ha_report.files.compression import DAMAGE, compression_of, opened
 from ha_report.files.destination import write_private
@@ -141,7 +143,11 @@ class Cleaning:
             with self.reading(path, file), opened(path) as plain:
                 text = plain.read(LOOKED_AT)
                 self.pseudonyms.learn(file, text)
+                sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
                 while text:
+                    text += plain.readline(BLOCK)
+                    for _, begin, end in sections.within(text.decode("latin-1")) if sections else ():
+                        self.pseudonyms.learn_configuration(text[begin:end])
                     self.pseudonyms.learn_anywhere(text)
                     text = plain.read(BLOCK)
 
@@ -227,7 +233,7 @@ class Cleaning:
         else:
             if path not in self._quiet:
                 read = reader(self.redactor.mask_found(file, read, counts))
-            masked = self.redactor.mask_known(read, counts, by_line=renamed is not None)
+            masked = self.redactor.mask_known(file, read, counts, by_line=renamed is not None)
             compressed_files.write(target, map(renamed, masked) if renamed else masked, mtime)
         if counts:
             self.redacted[file] = counts

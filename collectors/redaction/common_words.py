@@ -56,6 +56,14 @@ ARCHITECTURES = frozenset(
 )
 # Defaults of agents and services that also name an account, an attribute or a method.
 OF_SERVICES = frozenset(b"ocfmon userpassword scram-sha-256 infinity -infinity".split())
+SYSTEM_USERS = frozenset(
+    b"root hacluster haclient daemon bin sys sync games man lp mail news uucp proxy www-data backup list irc gnats nobody systemd-network"
+    b" systemd-resolve systemd-timesync messagebus sshd chrony ntp apache mysql postgres oracle nginx named dbus polkitd tss rpc rpcuser"
+    b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody"
+    b" wheel sudo staff nogroup tty utmp kmem dialout cdrom floppy tape audio video render kvm lock crontab ssl-cert postdrop"
+    b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
+    b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys".split()
+)
 ALL_WORDS = COMMON | OF_MESSAGES | ARCHITECTURES | OF_SERVICES
 PUNCTUATION = b".,:;"
 TWO_WORDS = when_used(rb"([A-Za-z][A-Za-z'/-]{0,20})[:,]? ([A-Za-z'/-]{1,20})(?![^\s.,:;)\]\"'])")

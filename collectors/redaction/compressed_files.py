@@ -24,6 +24,7 @@ from ha_report.files.destination import new_private
 class ReceivedFile:
     """A file that was received, and is not in the bundle yet."""
 
+    name: str
     plain: HeldFile  # without the secrets found by name or pattern
     packed: HeldFile | None  # the original, if that was compressed
     compression: str | None
@@ -37,7 +38,7 @@ def receive(
     """Return the file `name`, with the contents that `read` returns."""
     head = read(BLOCK)
     contents: Iterator[bytes] = chain([head], iter(lambda: read(BLOCK), b""))
-    received = ReceivedFile(HeldFile(store, mtime), None, compression_of(head) if redactor else None)
+    received = ReceivedFile(name, HeldFile(store, mtime), None, compression_of(head) if redactor else None)
     if received.compression:
         received.packed = HeldFile(store, mtime)
         received.packed.fill(contents)
@@ -70,7 +71,7 @@ def write_masked(
     """
     contents, mtime = received.plain.take(), received.plain.mtime
     if redactor:
-        contents = redactor.mask_known(reader(contents), received.redacted, by_line=renamed is not None)
+        contents = redactor.mask_known(received.name, reader(contents), received.redacted, by_line=renamed is not None)
     if renamed:
         contents = map(renamed, contents)
     if received.packed is None:

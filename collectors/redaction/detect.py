@@ -15,6 +15,7 @@ from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.pattern import SecretPattern
 from collectors.redaction.secret_names import is_harmless_word, is_secret_name, is_secret_value
+from ha_report.files.masked_values import MASKED
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
@@ -66,6 +67,11 @@ class Secret(NamedTuple):
     name: str
     elsewhere: bool  # whether the same text is masked in all places
     starts: int  # where its name or its command begins
+    mask: bytes = b""  # what replaces it, if not the usual mask
+
+    def moved(self, offset: int) -> "Secret":
+        """Return the secret in a text that has `offset` more bytes before it."""
+        return self._replace(begin=self.begin + offset, end=self.end + offset, starts=self.starts + offset)
 
 
 class Finder:
@@ -93,7 +99,8 @@ class Finder:
                         found += secrets
         if self._user_names:
             found += self._by_user_names(text, self._user_names)
-        return sorted(set(found))  # a name may have parts in two of the searches
+        # A name may have parts in two of the searches.
+        return sorted({secret for secret in found if not _is_masked(text[secret.begin : secret.end])})
 
     def places(self, text: bytes) -> Iterator[int]:
         """Yield the places at which `find` looks, in any order: a text without one has no secret."""
@@ -106,6 +113,11 @@ class Finder:
             first, last = name_at(text, match.start(), match.end())
             if match.end() > match.start() and last == match.end():
                 yield from _named(text, first, last, by_user=True)[0]
+
+
+def _is_masked(value: bytes) -> bool:
+    """Return whether a value has nothing but numbered masks, which would lose their numbers."""
+    return b"*~" in value and not any(map(str.isalnum, MASKED.sub("", value.decode("latin-1"))))
 
 
 def _is_bare(text: bytes, begin: int) -> bool:
@@ -233,7 +245,7 @@ def masked(
     only a private key becomes one line.
     """
     pieces, done = [], 0
-    for secret in sorted(secrets):
+    for secret in sorted(secrets, key=lambda secret: (secret.begin, -secret.end, not secret.mask, secret.name)):
         if secret.end <= done:
             continue
         begin = max(done, secret.begin)
@@ -241,6 +253,7 @@ def masked(
         if is_new:
             counts[secret.name] += 1
         line_ends = b"" if secret.name == KEY else b"\n" * text.count(b"\n", begin, secret.end)
-        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new + line_ends]
+        shown = secret.mask if secret.mask and mask == MASK else mask
+        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else shown * is_new + line_ends]
         done = secret.end
     return b"".join((*pieces, text[done:])) if pieces else text

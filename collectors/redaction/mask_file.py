@@ -1,16 +1,24 @@
 """Masks the secrets of a file of any size, block by block: memory does not grow with it.
 
 First pass, while the file is received: secrets found by name or pattern are masked and remembered.  Second pass, when
-all files are there: every remembered value is masked in all files.
+all files are there: every remembered value is masked in all files.  A service's configuration is masked only in the second
+pass: the names that the bundle knows stay in it, and these must be the same for all nodes.
 """
 
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
+from itertools import chain
 from pathlib import PurePath
 
 from collectors.redaction.detect import MASK, Finder, Secret, inside, masked
+from collectors.redaction.hold_until_masked import reader
+from collectors.redaction.patterns.command_lines import OF_PROCESS, OF_UNIT
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
+from collectors.redaction.patterns.logged_calls import OF_CALL, OF_LOGIN
+from collectors.redaction.patterns.resource_arguments import OF_PARAMETER
 from collectors.redaction.repeated_values import KnownSecrets, find_known
+from collectors.redaction.settings.masking import OF_SERVICE, SettingsMask, passwords_in
+from collectors.redaction.settings.sections import has_configuration
 from ha_report.files.safe_regex import when_used
 
 BLOCK = 1 << 21
@@ -19,6 +27,7 @@ LONGEST = 8 << 20  # bytes of a secret, at most
 HEAD = 4096  # bytes that show whether a file is text
 CIB = when_used(rb"<cib\b")
 WHOLE = "the whole file"
+BY_PLACE = (OF_UNIT, OF_PROCESS, OF_PARAMETER, OF_CALL, OF_LOGIN)  # most of these values are ordinary words
 
 Spans = Callable[[bytes], list[Secret]]
 Read = Callable[[int], bytes]
@@ -27,37 +36,60 @@ Read = Callable[[int], bytes]
 class Redactor:
     """Masks what is secret, in the files of all nodes; `patterns` are more names of secrets, as hb_report takes them."""
 
-    def __init__(self, patterns: Sequence[str] = ()) -> None:
+    def __init__(self, patterns: Sequence[str] = (), *, is_stored: bool = True) -> None:
         self.known = KnownSecrets()
         self.finder = Finder(patterns)
+        self.settings = SettingsMask(self.finder, is_stored=is_stored)
 
     def mask_found(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield the contents of the file `name` without the secrets found by name or pattern, and remember these."""
         if SECRET_FILES.fullmatch(PurePath(name).name):
             yield from self._whole(read, counts)
+            return
+        head, read = _peeked(read)
+        self.settings.learn_names(name, head)
+        if has_configuration(name, head[:HEAD]):
+            yield from self._learning(head, read)
         else:
-            yield from _masked(read, self._found, counts)
+            yield from _masked(read, self.found, counts)
 
-    def _found(self, text: bytes) -> list[Secret]:
+    def _learning(self, head: bytes, read: Read) -> Iterator[bytes]:
+        """Yield a file with configurations as it is, and remember its secrets."""
+        sections = self.settings.sections(head)
+        for block in _whole_lines(read):
+            masks, found = self.settings.find(sections, block)
+            self.settings.learn_lines(block, masks)
+            self.remember(block, found)
+            self.found(block)
+            yield block
+
+    def learn(self, name: str, text: bytes) -> None:
+        """Remember the secrets of a file, to mask them where it is quoted."""
+        deque(self.mask_found(name, reader(iter([text])), Counter()), maxlen=0)
+
+    def found(self, text: bytes) -> list[Secret]:
+        """Return the secrets that names, patterns and places show in a text, and remember them."""
         if CIB.search(text, 0, HEAD):
             self.known.learn_common(text)
         found = self.finder.find(text)
         self.remember(text, found)
-        return found
+        return self.settings.of_commands(text, found)
 
     def remember(self, text: bytes, found: Sequence[Secret]) -> None:
         """Remember the secrets that were found in `text`, to mask them elsewhere."""
         for secret in found:
             value = text[secret.begin : secret.end]
-            if secret.elsewhere:
+            is_argument = secret.name in BY_PLACE
+            if secret.elsewhere and not is_argument:
                 self.known.learn(value, secret.name)
-            for part in inside(secret.name, value):
+            by_rule = is_argument or secret.name == OF_SERVICE
+            for part in passwords_in(value, secret.name) if by_rule else inside(secret.name, value):
                 self.known.learn(part, secret.name)
 
     def _whole(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Mask a file that is a secret as a whole, and remember its contents."""
         data = read(BLOCK)
-        self._found(data)
+        self.found(data)
         if b"\0" in data or not data.isascii():
             self.known.learn(data, WHOLE)
         if data.isascii():
@@ -69,20 +101,53 @@ class Redactor:
             counts[WHOLE] += 1
             yield MASK + b"\n"
 
-    def mask_known(self, read: Read, counts: Counter[str], *, by_line: bool = False) -> Iterator[bytes]:
+    def mask_known(self, name: str, read: Read, counts: Counter[str], *, by_line: bool = False) -> Iterator[bytes]:
         """Yield the output of `mask_found` with all known values masked; `by_line`: in blocks of whole lines."""
-        lookup = self.known.lookup()
-        if not lookup.literals and not by_line:
+        head, read = _peeked(read)
+        if has_configuration(name, head[:HEAD]):
+            read = reader(_masked(reader(self._by_rule(head, read, counts)), self.found, counts))
+        lookup, lines = self.known.lookup(), self.settings.lines
+        if not lookup.literals and not lines and not by_line:
             yield from iter(lambda: read(BLOCK), b"")
             return
-        yield from _masked(read, lambda text: find_known(text, lookup), counts)
+        yield from _masked(read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
+
+    def _by_rule(self, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
+        """Yield a file with only the harmless values of the configurations in it."""
+        sections = self.settings.sections(head)
+        for block in _whole_lines(read):
+            yield masked(block, self.settings.find(sections, block)[0], counts)
 
     def text(self, text: str) -> str:
         """Return a text, such as the standard error of a command, without its secrets."""
         data = text.encode("utf-8", "surrogateescape")
         counts: Counter[str] = Counter()
-        data = masked(data, self._found(data), counts)
+        data = masked(data, self.found(data), counts)
         return masked(data, find_known(data, self.known.lookup()), counts).decode("utf-8", "replace")
+
+
+def _peeked(read: Read) -> tuple[bytes, Read]:
+    """Return the first bytes of a file, at least HEAD if it has so many, and what reads it from its start."""
+    head = read(BLOCK)
+    while 0 < len(head) < HEAD and (more := read(BLOCK)):
+        head += more
+    return head, reader(chain([head], iter(lambda: read(BLOCK), b"")))
+
+
+def _whole_lines(read: Read) -> Iterator[bytes]:
+    """Yield the contents in blocks of whole lines; a heading of supportconfig stays with the line below it."""
+    waiting = b""
+    while more := read(BLOCK):
+        text = waiting + more
+        cut = text.rfind(b"\n") + 1 if len(text) >= BLOCK else 0
+        if text.startswith(b"#==[ ", last := text.rfind(b"\n", 0, max(cut - 1, 0)) + 1):
+            cut = min(cut, last)
+        cut = cut or (len(text) if len(text) >= LONGEST else 0)
+        if cut:
+            yield text[:cut]
+        waiting = text[cut:]
+    if waiting:
+        yield waiting
 
 
 def _masked(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:

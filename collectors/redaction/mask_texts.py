@@ -12,6 +12,7 @@ from collectors.redaction.detect import MASK, Secret, inside, masked
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.repeated_values import SHORT, KnownSecrets, find_known
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
+from collectors.redaction.settings.quoted_lines import QuotedLines
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import literal_finder
 
@@ -30,7 +31,8 @@ def is_secret(name: bytes, value: bytes) -> bool:
 
 
 def learn_setting(redactor: Redactor, name: bytes, value: bytes) -> None:
-    """Remember the value of a parameter or attribute, if its name is that of a secret."""
+    """Remember the value of a parameter or attribute, if its name is that of a secret or of arguments."""
+    redactor.settings.learn_parameter(name, value)
     if is_secret(name, value):
         label = name.decode("ascii", "replace")
         for secret in (value, *inside(label, value)):
@@ -64,6 +66,18 @@ def without_known(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: b
         result[number] = _masked(texts[number], find_known(texts[number], lookup), is_command=is_command)
     for number, text in _cut_off(known, result):
         result[number] = text
+    return result
+
+
+def without_quoted(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]:
+    """Return the texts without what is masked in the lines of configurations that they quote."""
+    result = list(texts)
+    if not lines:
+        return result
+    quoting = set(_numbers(texts, (secret.begin for secret in lines.within(BETWEEN.join(texts)))))
+    for number, text in enumerate(texts):
+        if secrets := lines.as_a_whole(text) or (number in quoting and list(lines.within(text))):
+            result[number] = _masked(text, secrets, is_command=text.startswith(COMMAND))
     return result
 
 

@@ -11,9 +11,11 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import count
 
-from collectors.redaction.common_words import ALL_WORDS, COMMON
+from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
+from collectors.redaction.settings.keywords import is_listed
+from collectors.redaction.settings.named_parties import parties_in
 from collectors.redaction.user_names import accounts_in
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, text_finder
@@ -39,14 +41,6 @@ HOSTS_ANYWHERE = (
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
 USER_PARAMETER = when_used(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
-SYSTEM_USERS = frozenset(
-    b"root hacluster haclient daemon bin sys sync games man lp mail news uucp proxy www-data backup list irc gnats nobody systemd-network"
-    b" systemd-resolve systemd-timesync messagebus sshd chrony ntp apache mysql postgres oracle nginx named dbus polkitd tss rpc rpcuser"
-    b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody"
-    b" wheel sudo staff nogroup tty utmp kmem dialout cdrom floppy tape audio video render kvm lock crontab ssl-cert postdrop"
-    b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
-    b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys".split()
-)
 SYSTEM_PREFIXES = (b"systemd-", b"Debian-", b"_", b"-")
 KEPT_HOSTS = when_used(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
@@ -55,6 +49,7 @@ NUMBERED = when_used(rb"(?:node|cluster|host|server)-?\d+")
 QUALIFIED = when_used(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
 PSEUDONYM = when_used(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
 CERTIFICATE = when_used(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
+RESOURCE = when_used(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
 SHORTEST_WORD = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 SHORTEST_USER = 3  # letters; shorter ones are part of too many words
 LOOKED_AT = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
@@ -68,6 +63,7 @@ class Pseudonyms:
     hosts: dict[bytes, bytes] = field(default_factory=dict)
     domains: dict[bytes, bytes] = field(default_factory=dict)
     users: dict[bytes, bytes] = field(default_factory=dict)
+    resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
     _in_domains: dict[bytes, bytes] = field(default_factory=dict)  # other hosts, each with the pseudonym of its domain
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
     _names: list[bytes] = field(default_factory=list)  # that `_find` finds
@@ -83,12 +79,21 @@ class Pseudonyms:
     def learn_anywhere(self, text: bytes) -> None:
         """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
         self.addresses.learn(text)
+        self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
         for name in dict.fromkeys(_all(HOSTS_ANYWHERE, text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
             self._learn_other_host(name)
+
+    def learn_configuration(self, text: bytes) -> None:
+        """Note the hosts and accounts that the settings of a service name."""
+        for is_account, name in parties_in(text.decode("latin-1")):
+            if is_account or "@" in name:
+                self.learn_account(name.encode("latin-1"))
+            elif is_private(host := name.encode("latin-1")):
+                self._learn_other_host(host)
 
     def learn_setting(self, name: bytes, value: bytes) -> None:
         """Note the user or the hosts that a parameter or attribute names."""
@@ -113,7 +118,7 @@ class Pseudonyms:
         if (
             len(name) >= SHORTEST_USER
             and name not in SYSTEM_USERS
-            and name.lower() not in ALL_WORDS
+            and not is_listed(name.decode("latin-1"))
             and not name.isdigit()
             and not name.startswith(SYSTEM_PREFIXES)
         ):
@@ -169,8 +174,10 @@ class Pseudonyms:
                 continue
             if pseudonym := self.hosts.get(name) or self.domains.get(name):
                 yield begin, end, pseudonym
-            elif text[begin:end] == name and before not in (b"_", b".", b"-") and behind not in (b"_", b"-"):
-                yield begin, end, self.users[name]
+            elif text[begin:end] == name:
+                is_word = before not in (b"_", b".", b"-") and behind not in (b"_", b"-")
+                if is_word or name in self.resources:  # as in shop_start_0 and fail-count-shop
+                    yield begin, end, self.users[name]
 
     def _qualified(self, found: re.Match[bytes]) -> bytes:
         """Return a name in a known domain with a pseudonym for its host, unless it has one."""

@@ -16,10 +16,11 @@ SECRET = when_used(
     rb"|(?:private|priv|auth|api|apim|access|shared|secret|encrypt|encryption|decryption|signing|master|session|account|storage"
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
     rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster|file|cookie)keys?$|clientkeydata$"
-    rb"|(?:^|user|login|auth|bind|root|admin|db|my|remote|proxy|http|https|smtp|imap|ldap|ipmi|bmc|fence|snmp|vnc|ssh|ftp|mysql|sql"
-    rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default|test|dn|file|sentinel)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
+    rb"|(?<!by)(?<!com)(?<!sur)(?<!tres)(?<!over)(?<!under)(?<!first)(?<!second)(?<!single)(?<!multi)(?<!ask)(?<!^no)pass$"
     rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
+# Directives of nginx and Apache that pass a request on.
+PASSES_ON = when_used(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
 # A name that ends with one of these describes a secret, and is none.
 HARMLESS_LAST = frozenset(
     b"file files filename path paths dir directory folder script command cmd prompt timeout retransmit retransmits coefficient"
@@ -33,6 +34,7 @@ HARMLESS_LAST = frozenset(
 )
 # Settings of Apache and systemd that name no secret, and what Pacemaker derives from a resource that is called like one.
 HARMLESS_NAME = when_used(
+    rb"(?:use_|try_)?first_pass|"
     rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|.*(?:fail-count|last-failure)-.*|primitive\..*"
     rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+(?:\.\d+)?"
 )
@@ -64,7 +66,10 @@ def is_secret_name(name: bytes) -> bool:
     words = [word.lower() for word in WORDS.findall(name)]
     if _is_pin(words):
         return True
-    if not SECRET.search(b"".join(words)) or b"public" in words or HARMLESS_NAME.fullmatch(name):
+    is_named = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
+    if not is_named or b"public" in words or HARMLESS_NAME.fullmatch(name):
+        return False
+    if PASSES_ON.fullmatch(b"".join(words)) and not name.isupper():
         return False
     return words[-1] not in HARMLESS_LAST or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
 

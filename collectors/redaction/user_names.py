@@ -19,7 +19,8 @@ IN_TEXT = tuple(
     for pattern in (
         rb"By: ha-report \S+, as ([\w.-]{1,64})@",
         rb"for (?:invalid user )?" + ACCOUNT + rb" from \S{1,64} port \d",
-        rb"user (?:(?<=nvalid user )|(?<=ating user )|(?<=ed for user )|(?<= of user )|(?<=ed from user ))[\"']?" + ACCOUNT,
+        rb"user (?:(?<=nvalid user )|(?<=ating user )|(?<=ed for user )|(?<=ed from user ))[\"']?" + ACCOUNT,
+        rb"ession \w{1,20} of [uU]ser " + ACCOUNT,
         rb"user [\"']" + ACCOUNT + rb"[\"']",
         rb"role \"" + ACCOUNT + rb"\" (?:does not exist|is not permitted)",
         rb" by " + ACCOUNT + rb"\(uid=\d",

@@ -102,7 +102,7 @@ BRACES = when_used(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
 BRACKETS = when_used(rb"\[([^\[\]\"'\s=]{1,400})\]")
 LINE = when_used(rb"[^\r\n\0]{1,4096}")
 COMMENT = when_used(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
-BLOCK = when_used(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?:[ \t]+[^\n]*\r?\n?){1,100})")
+BLOCK = when_used(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?P<indent>[ \t]+)[^\n]*\n?(?:(?P=indent)[^\n]*\n?){0,100})")
 PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
 # ---- pairs: <nvpair name="passwd" value="x"/>, {"name": "passwd", "value": "x"}

@@ -78,6 +78,12 @@ def private_arguments(command: str) -> tuple[Span, ...]:
     return tuple(_all_but_actions(command, first))
 
 
+def keeps_arguments(command: str) -> bool:
+    """Return whether a command is one line that runs one of the cluster's or the system's tools, and nothing else."""
+    program = command.partition(" ")[0].rpartition("/")[2]
+    return _is_known(program) and not any(sign in command for sign in ";|&\n")
+
+
 def _is_private_value(value: str | None) -> bool:
     return value is None or looks_generated(value)
 

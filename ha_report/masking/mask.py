@@ -1,7 +1,7 @@
 """The one step between an analysis and its outputs that masks what must not be passed on.
 
 It works on the data from which an output is written, and not on the written text: that is escaped, wrapped, cut and
-compressed, so a secret could be missed in it and its syntax be damaged.  No file is read again.
+compressed, so a secret could be missed in it and its syntax be damaged.  No log is read again.
 """
 
 from __future__ import annotations
@@ -12,13 +12,15 @@ from typing import TYPE_CHECKING, TypeVar
 
 from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
-from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known
+from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known, without_quoted
+from collectors.redaction.patterns.resource_arguments import private_in
 from ha_report.incident.changes.change import OF_CONFIGURATION, SETTING
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import configurations, known_nodes
 from ha_report.incident.system_facts import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, with_pseudonyms
+from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
 from ha_report.masking.texts import Place, Texts, Walk, encoded
 
 if TYPE_CHECKING:
@@ -32,12 +34,21 @@ T = TypeVar("T")
 class Mask:
     """Returns data about some incidents without their secrets, and without the folders in which their sources lie."""
 
-    def __init__(self, *incidents: Incident, secrets: bool = True, pseudonyms: Pseudonyms | None = None) -> None:
+    def __init__(
+        self,
+        *incidents: Incident,
+        secrets: bool = True,
+        pseudonyms: Pseudonyms | None = None,
+        redactor: Redactor | None = None,
+    ) -> None:
         """Learn the secrets that the configurations and the messages name; without `secrets` they stay.
 
         With `pseudonyms`, hosts, users and addresses are replaced, too; the files of the incidents must be open then.
+        What a given `redactor` learns elsewhere is masked, too.
         """
-        self._redactor, self._pseudonyms = Redactor() if secrets else None, pseudonyms
+        self._redactor = (redactor or Redactor(is_stored=False)) if secrets else None
+        self._pseudonyms = pseudonyms
+        self._incidents = incidents
         names = short_names([source for incident in incidents for source in incident.sources])
         files = {entry.path for incident in incidents for entry in incident.inputs}
         self._short_source = shortener(names)
@@ -57,6 +68,8 @@ class Mask:
         new = self._without_paths(found, old)
         values = {}
         if self._redactor:
+            for incident in self._incidents:
+                learn_quoted_processes(self._redactor, incident, found.lines)
             new = _without_secrets(self._redactor, new, found.lines)
             values = {pair: MASK.decode() for pair in found.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
@@ -75,6 +88,7 @@ class Mask:
 
 def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
     without_found(redactor, [*_passages(lines)], whole_lines=True)
+    texts = {place: without_quoted(redactor.settings.lines, texts[place]) for place in texts}
     texts = {place: without_found(redactor, texts[place], whole_lines=place is Place.LINE) for place in texts}
     return {place: without_known(redactor.known, texts[place], whole_lines=place is Place.LINE) for place in texts}
 
@@ -97,6 +111,7 @@ def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[
     messages += [failed.exit_reason for failed in incident.failed_operations if failed.exit_reason]
     without_found(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
     redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
+    learn_configurations(redactor, incident)
 
 
 def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
@@ -133,7 +148,8 @@ def _names_in(incident: Incident) -> Iterator[str]:
 
 def _is_secret_pair(name: str, value: str) -> bool:
     """Return whether a value is a secret; `diff` puts the kind of a setting before its name."""
-    return is_secret(encoded(name.rpartition(" ")[2]), encoded(value))
+    bare, text = encoded(name.rpartition(" ")[2]), encoded(value)
+    return is_secret(bare, text) or (b" " not in text and private_in(bare, text) == [(0, len(text))])
 
 
 def _differences(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:

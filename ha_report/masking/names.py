@@ -24,6 +24,7 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
     """Note the names of nodes, those in `settings`, and those at the beginning of each file."""
     for name in sorted(set(filter(None, _hosts(incident)))):
         pseudonyms.learn_host(encoded(name))
+    pseudonyms.resources.update(encoded(resource.id) for resource in incident.resources)
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
     for entry in incident.inputs:
@@ -38,6 +39,9 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
         elif isinstance(file.facts, SystemFacts):
             for account in dict.fromkeys(filter(None, _accounts(file.facts))):
                 pseudonyms.learn_account(encoded(account))
+            configured = [line.text for each in file.facts.config_files for line in each.lines]
+            configured += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
+            pseudonyms.learn_configuration(encoded("\n".join(configured)))
 
 
 def _accounts(facts: SystemFacts) -> Iterator[str | None]:

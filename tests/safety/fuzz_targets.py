@@ -244,7 +244,7 @@ def mask(data):
     """Mask it in both passes, and rename what is in it."""
     redactor = Redactor()
     first = b"".join(redactor.mask_found("messages", io.BytesIO(data).read, Counter()))
-    second = b"".join(redactor.mask_known(io.BytesIO(first).read, Counter()))
+    second = b"".join(redactor.mask_known("log", io.BytesIO(first).read, Counter()))
     names = Pseudonyms()
     names.learn("cib.xml", second)
     names.learn_anywhere(second)

@@ -13,12 +13,14 @@ import pytest
 from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
+from ha_report.files.masked_values import without_numbers
 
 HELD = re.compile(r"«(.*?)»", re.DOTALL)
 
 
 def first_pass(text, name="messages", patterns=()):
-    return b"".join(Redactor(patterns).mask_found(name, io.BytesIO(text.encode()).read, Counter())).decode()
+    blocks = Redactor(patterns).mask_found(name, io.BytesIO(text.encode()).read, Counter())
+    return without_numbers(b"".join(blocks).decode())
 
 
 def expected(example):

@@ -40,7 +40,7 @@ def redactor(*secrets):
 
 
 def second_pass(known, data):
-    return b"".join(known.mask_known(io.BytesIO(data).read, Counter()))
+    return b"".join(known.mask_known("log", io.BytesIO(data).read, Counter()))
 
 
 def both_passes(known, data, name="messages"):

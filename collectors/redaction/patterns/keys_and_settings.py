@@ -5,19 +5,24 @@ Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the m
 
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
+from collectors.redaction.patterns.command_lines import COMMAND_LINES
+from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
-from collectors.redaction.patterns.service_settings import SETTINGS
 from collectors.redaction.patterns.sudo_commands import SUDO
 from ha_report.files.safe_regex import when_used
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
+FIELD = rb"(?:[^:\s\\]|\\.){1,80}"  # of pgpass
 
 SECRET_PATTERNS = (
     *TOKENS,
     *COMMANDS,
     *SERVICES,
-    *SETTINGS,
+    *COMMAND_LINES,
+    *RESOURCE_ARGUMENTS,
+    *LOGGED_CALLS,
     *SUDO,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),
@@ -53,6 +58,7 @@ SECRET_PATTERNS = (
     SecretPattern("password hash", (b"{SSHA", b"{SHA", b"{SMD5", b"{MD5", b"{CRYPT", b"{PBKDF2"), rb"(?P<a>\{(?:S?SHA\d{0,3}|S?MD5|CRYPT|PBKDF2[\w-]*)\}[./+=$A-Za-z0-9]{12,200})", "userPassword: «{SSHA}Zk2Lw9sBv4TnEo0Rg5Yh8Um1»"),
     SecretPattern("password", (b"IDENTIFIED ", b"dentified by "), rb"""(?i:(?:IDENTIFIED|dentified)(?:[ ]+WITH[ ]+['"]?\w+['"]?)?[ ]+(?:BY|AS)(?:[ ]+PASSWORD)?)[ ]+['"](?P<a>[^'"\n]{1,400})['"]""", "GRANT ALL ON *.* TO r@h IDENTIFIED BY '«Kx7.pQ2»'"),
     SecretPattern("password", (b"ASSWORD(", b"assword("), rb"""(?i:assword)\(['"](?P<a>[^'"\n]{1,400})['"]\)""", "SET PASSWORD=PASSWORD('«Kx7.pQ2»')"),
+    SecretPattern("pgpass", (b"432:", b":5433:", b":5434:", b":*:"), rb"(?:(?:(?<=:\d)|(?<=:\d\d))432|:543[34]|:\*):" + FIELD + b":" + FIELD + rb":(?P<a>(?:[^:\r\n\\]|\\.){1,400}?)[ \t]*$", "db01:5432:*:replicator:«Kx7.pQ2»\n"),
     SecretPattern("docker auth", (b'"auth"',), rb'"auth"[ ]*:[ ]*"(?P<a>[A-Za-z0-9+/]{8,800}={0,2})"', '{"quay.io": {"auth": "«cm9vdDpLeDcucFEy»"}}'),
     SecretPattern("cluster key", (b" sha1 ", b" md5 ", b" sha256 ", b" hmac-sha1 "), rb"(?<=^\d)[ ](?:hmac-)?(?:sha\d+|md5)[ ]+(?P<a>\S{4,400})[ \t]*$", "auth 1\n1 sha1 «qm81Xw0zTa»\n"),
     SecretPattern("clock key", (b" SHA1 ", b" MD5 ", b" SHA256 ", b" M ", b" AES128 "), rb"(?:(?<=^\d)|(?<=^\d\d)|(?<=^\d\d\d))[ ]+(?:SHA\d+|MD5|M|AES\d+)[ ]+(?P<a>\S{6,400})[ \t]*(?:#.*)?$", "10 SHA1 «HEX:B0285D3A51B5C7E6F0AA»\n"),

@@ -7,8 +7,11 @@ of RabbitMQ, the action line of rsyslog's ommysql, QEMU's secret object, and hea
 from collectors.redaction.patterns.pattern import LINE, SecretPattern
 
 WORD = rb"""(?:"(?P<a>[^"\n]{1,400})"|(?P<b>[^\s"';]{1,400}))"""  # of a configuration, quoted or not
+RULES = rb"(?:[^\s>#][^\s]{0,200} ){1,30}"  # of a user of Redis
+PASSWORDS = rb"(?:[>#](?P<a>\S{1,200}))(?: [>#](?P<b>\S{1,200}))?(?: [>#](?P<c>\S{1,200}))?"
 
 SERVICES = (
+    SecretPattern("password", (b"\nuser ", b" on >", b" on ~"), rb"(?:\nuser \S{1,80} (?=[^\n]{0,400}?\bo(?:n|ff) )" + RULES + rb"| on (?:[~&+-]\S{0,80} ){1,8}| on (?=>\S{1,200} (?:[~&+>-]|all)))" + PASSWORDS, "\nuser ha ~* +@all on >«Kx7.pQ2»"),
     SecretPattern("password", (b"password is generated for ",), rb"password is generated for \S{1,300}: (?P<a>\S{1,200})", "A temporary password is generated for root@localhost: «>Kx7,p;Q(2»"),
     SecretPattern("password", (b"wsrep_",), rb"wsrep_sst_" + LINE + rb"""--auth[ =]['"]?[^\s:'"]{1,80}:(?P<a>[^\s'"]{1,200})""", "wsrep_sst_mariabackup --role 'donor' --auth 'sst:«Kx7.pQ2»' --datadir /srv", (b"--auth",)),
     SecretPattern("password", (b">>> '",), rb">>> '(?i:requirepass|masterauth|primaryauth|tls-(?:client-)?key-file-pass|sentinel sentinel-pass)[ \t]+(?P<a>[^\n]{1,400})'", ">>> 'masterauth «Kx7.pQ2 yes»'"),

@@ -12,6 +12,7 @@ from ha_report.files.safe_regex import when_used
 NAME = "arguments of sudo"
 FIELDS = 600  # bytes before the command in which its message begins
 IN_STRING = when_used(rb'(?:[^"\\]|\\.)*')
+VARIABLE = when_used(rb"[^=]*=(.*?)(?= [A-Z_][A-Z0-9_]{0,64}=|\Z)")
 UNKNOWN = "? "  # stands for the program of a continued command, which is in an earlier line
 
 
@@ -38,7 +39,12 @@ def _is_in_json(text: bytes, begin: int) -> bool:
     return fields.rpartition(b'"')[0].rstrip().endswith((b'":', b'" :'))
 
 
+def _of_variables(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    return (value.span(1) for value in VARIABLE.finditer(text, begin, end))
+
+
 SUDO = (
+    SecretPattern(NAME, (b"; ENV=",), rb"; ENV=(?P<a>[^\n]+?)(?= ; COMMAND=|\r?$)", "USER=root ; ENV=TOK=«Kx7 pQ2» MODE=«live» ; COMMAND=/opt/deploy", elsewhere=False, narrow=_of_variables),
     SecretPattern(NAME, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", elsewhere=False, narrow=_of_command),
     SecretPattern(NAME, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", elsewhere=False, narrow=_of_continuation),
     SecretPattern(NAME, (b'" cmd=',), rb'" cmd=(?P<a>[0-9A-F]{8,})(?= (?:exe|terminal)=)', """msg='cwd="/root" cmd=«63746C204B78372E705132» terminal=pts/0 res=success'""", elsewhere=False),

@@ -55,14 +55,14 @@ def test_the_record_lists_what_was_masked_by_file_and_name(bundle):
 
 
 def test_a_secret_that_is_too_short_to_be_known_elsewhere_is_masked_at_its_name(bundle):
-    out, _ = cleaned(bundle, {"fence.conf": b"passwd=q7x\n"})
-    assert (out / "fence.conf").read_bytes() == MASKED
+    out, _ = cleaned(bundle, {"fence.txt": b"passwd=q7x\n"})
+    assert (out / "fence.txt").read_bytes() == MASKED
 
 
 def test_the_record_lists_what_was_left_out_by_file(bundle):
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
-        archive.writestr("fence.conf", SECRET)
+        archive.writestr("fence.txt", SECRET)
     _, record = cleaned(bundle, {"report.md": b"# Report\n", "node01/more.zip": packed.getvalue()})
     assert list(record["left_out"].items()) == [
         ("node01/more.zip", "an archive in an unsupported format"),
@@ -85,22 +85,22 @@ def test_a_compressed_file_with_a_wrong_checksum_is_cleaned_up_to_the_damage(bun
 
 
 def test_archives_are_cleaned_two_deep_and_a_third_is_left_out(bundle):
-    third = tar_of(member("fence.conf", SECRET))
-    second = gzip.compress(tar_of(member("fence.conf", SECRET), member("third.tar", third)))
+    third = tar_of(member("fence.txt", SECRET))
+    second = gzip.compress(tar_of(member("fence.txt", SECRET), member("third.tar", third)))
     out, record = cleaned(bundle, {"first.tar": tar_of(member("second.tgz", second))})
-    assert inside(inside((out / "first.tar").read_bytes(), "second.tgz"), "fence.conf") == MASKED
+    assert inside(inside((out / "first.tar").read_bytes(), "second.tgz"), "fence.txt") == MASKED
     assert record["left_out"] == {"first.tar/second.tgz/third.tar": "an archive inside 2 others"}
 
 
 def test_the_manifest_counts_what_was_masked_in_each_item_and_has_no_secret_itself(bundle):
     items = [
-        ItemRecord("fence.conf", OK, redacted={"token": 1}),
+        ItemRecord("fence.txt", OK, redacted={"token": 1}),
         ItemRecord("logs/", OK),
         ItemRecord("fence", OK, problem="Kx7.pQ2z was refused"),
     ]
     time = datetime(2026, 11, 23, tzinfo=timezone.utc)
     Manifest("0.2.0", "shop", time, time, time, nodes=[NodeRecord("node01", items=items)]).save(bundle)
-    out, _ = cleaned(bundle, {"node01/fence.conf": SECRET, "node01/logs/messages": SECRET * 2})
+    out, _ = cleaned(bundle, {"node01/fence.txt": SECRET, "node01/logs/messages": SECRET * 2})
     file, folder, command = json.loads((out / "manifest.json").read_text())["nodes"][0]["items"]
     assert [item["redacted"] for item in (file, folder, command)] == [{"token": 1, "passwd": 1}, {"passwd": 2}, {}]
     assert (file["bytes"], file["sha256"]) == (len(MASKED), hashlib.sha256(MASKED).hexdigest())

@@ -141,6 +141,6 @@ def test_a_key_is_masked_where_a_file_would_be_cut_into_blocks_inside_it():
 
 def test_blocks_are_whole_lines_if_that_is_asked_for():
     data = LINE.encode() * (2 * BEHIND // len(LINE) + 10)
-    blocks = list(Redactor().mask_known(reader(iter([data[:-20], data[-20:]])), Counter(), by_line=True))
+    blocks = list(Redactor().mask_known("log", reader(iter([data[:-20], data[-20:]])), Counter(), by_line=True))
     assert b"".join(blocks) == data
     assert {block[-1:] for block in blocks if block} == {b"\n"}

@@ -1,0 +1,73 @@
+"""The parameters of resources that hold a command or its arguments; of these, only harmless values stay.
+
+Sources: the meta-data of resource-agents (`cmdline_options`, `run_opts`, `java_opts`, `monitor_cmd`, `args`, ...).
+"""
+
+import html
+from collections.abc import Iterator
+
+from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.settings.line_values import LineValues
+from collectors.redaction.settings.shapes import KnownNames
+from ha_report.files.private_words import Span, keeps_arguments, private_arguments
+from ha_report.files.safe_regex import when_used
+
+OF_PARAMETER = "arguments in a parameter"
+_COMMAND = when_used(rb"(?:\w*_)?(?:cmd|command)")
+_ARGUMENTS = when_used(rb"\w*_(?:opts?|options|params|parameters)|\w*args")
+_ALSO_OF_MOUNTS = (b"options", b"parameters")  # these are arguments only if they begin with an option
+_LONGEST_NAME = 64
+_LONGEST_TAG = 8192
+_NAME_BEFORE = when_used(rb"\w*\Z")
+_NAME_BEHIND = when_used(rb"\w{0,20}")
+_QUOTED = rb"""(?:"((?:[^"\\\n]|\\.){1,8192})"|'([^'\n]{1,8192})')"""
+_ASSIGNED = when_used(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
+_IN_TAG = when_used(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
+_IN_DIFF = when_used(rb"'\]: +@value=([^\n]{1,8192})")  # as Pacemaker logs a change of the CIB
+_TO_QUOTE = {b'"': when_used(rb'=((?:[^"\\\n]|\\.){1,8192})"'), b"'": when_used(rb"=([^'\n]{1,8192})'")}
+_CHARACTER = when_used(r'(?s)(?P<entity>&(?:quot|apos|amp|lt|gt|#\d{1,2});)|\\?(?P<quote>")|.')
+
+
+def private_in(name: bytes, value: bytes) -> list[Span]:
+    """Return what may be private in the value of a parameter; a mask never divides an entity of XML or an escape."""
+    is_command = bool(_COMMAND.fullmatch(name))
+    if not (is_command or _ARGUMENTS.fullmatch(name) or (name in _ALSO_OF_MOUNTS and value.startswith(b"-"))):
+        return []
+    characters = list(_CHARACTER.finditer(value.decode("latin-1")))
+    text = "".join(each["quote"] or html.unescape(each[0]) or " " for each in characters)
+    if is_command and keeps_arguments(text):
+        spans = list(private_arguments(text))
+    else:
+        spans = [part[:2] for part in LineValues(text, KnownNames()).read_command(has_program=is_command)]
+    return [(characters[begin].start(), characters[end - 1].end()) for begin, end in spans if begin < end]
+
+
+def parameter_at(text: bytes, place: int) -> tuple[bytes, Span] | None:
+    """Return the name that stands at `place`, and where its value is: in XML, or as crm, pcs and shells write it."""
+    before = _NAME_BEFORE.search(text, max(0, place - _LONGEST_NAME), place)
+    behind = _NAME_BEHIND.match(text, place)
+    first, last = before.start() if before else place, behind.end() if behind else place
+    if text.endswith((b' name="', b" name='"), 0, first):
+        begin, end = text.rfind(b"<", max(0, first - _LONGEST_TAG), first), text.find(b"<", last, last + _LONGEST_TAG)
+        value = _IN_TAG.search(text, begin, end if end >= 0 else last + _LONGEST_TAG) if begin >= 0 else None
+    else:
+        whole_word = None if text.endswith(b'\\"', 0, first) else _TO_QUOTE.get(text[first - 1 : first])
+        value = (whole_word and whole_word.match(text, last)) or _ASSIGNED.match(text, last)
+        value = value or _IN_DIFF.match(text, last)
+    return (text[first:last].removeprefix(b"OCF_RESKEY_"), value.span(value.lastindex or 0)) if value else None
+
+
+def _of_parameter(text: bytes, begin: int, _end: int) -> Iterator[Span]:
+    if parameter := parameter_at(text, begin):
+        name, (first, last) = parameter
+        yield from ((first + begin, first + end) for begin, end in private_in(name, text[first:last]))
+
+
+# What follows the name is taken along, so that no value is read again for each name that stands in it.
+_NAME_AND_REST = rb"""(?P<a>\w{1,20})(?:=[^\s"']{0,8192}|'\][^\n]{0,8192}|["'][^<>\n]{0,8192})"""
+_ENDINGS = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
+_WHOLE_NAMES = tuple(name + sign for name in (*_ALSO_OF_MOUNTS, b"command") for sign in (b'="', b'"', b"']"))
+
+RESOURCE_ARGUMENTS = (
+    SecretPattern(OF_PARAMETER, (*_ENDINGS, *_WHOLE_NAMES), _NAME_AND_REST, 'params cmdline_options="--port 8080 -x «Kx7.pQ2»"', narrow=_of_parameter),
+)  # fmt: skip

@@ -1,0 +1,231 @@
+"""Finds what may be private in one line of a configuration, or in a command line, without knowing its syntax.
+
+The line is read as names, quoted texts and words.  A name stays; a word stays if its shape is harmless under the name
+before it.  Whatever is misread is therefore masked.
+"""
+
+import re
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from collectors.redaction.settings.keywords import is_keyword, resembles_keyword
+from collectors.redaction.settings.names import SECRETS, Takes, takes
+from collectors.redaction.settings.shapes import KnownNames, has_token, is_no_secret, looks_like_password, private_parts
+from ha_report.files.safe_regex import when_used
+
+_NAME = r"[-$@!]{0,2}[A-Za-z_][\w.-]{0,100}"
+_SIGN = r"(?:=>|[:+?]?=(?!=)|::?(?=\s|$))"
+_ASSIGNMENT = when_used(
+    rf"""(?:(?P<quote>["'])(?P<quoted>{_NAME})(?P=quote)\]?[ \t]*(?:{_SIGN}|:)|(?P<name>{_NAME})(?:\[\d*\])?[ \t]*{_SIGN})"""
+)
+_NAME_OF_WORDS = when_used(r"(?P<name>[A-Za-z][a-z_]{1,30}(?: [a-z_]{2,30}){1,4})[ \t]*=(?![=>])")  # as in smb.conf
+_SECTION = when_used(r"\[[\w.-]{1,80}\]\s*")
+_TAG = when_used(r"<(?P<closes>/?)(?P<name>\??[A-Za-z][\w:.-]{0,60})(?=[\s>]|/>|$)")
+_QUOTED = when_used(
+    r"""''(?P<doubled>[^'\s][^']*)''|"(?P<double>(?:[^"\\]|\\.)*)"|'(?P<single>(?:[^'\\]|\\.|''[^'\s][^']*'')*)'"""
+)
+_BETWEEN = when_used(r"""(?:[\s,;(){}\[\]>]|(?<=\s):(?=\s)|/>|<<(?=")|<!\[CDATA\[|\\(?=\s|$)|-(?=\s))*""")
+_WORD = when_used(r"""["']?(?:(?!</|[;,(]\s*[A-Za-z][\w.-]{0,60}=)[^\s"'])+|.""")
+_SECRET_WORD = when_used(r"(?:(?!</\w+>|[;,&][A-Za-z][A-Za-z_]{1,20}=[^=\s])(?:\\ |\S))+|.")
+_DIRECTIVE = when_used(r"[$@!.]?[A-Za-z][\w.-]{0,80}")
+_PROGRAM = when_used(r"[-+!@:]{0,3}(?:[\w./@+-]*/[\w.@+-]+|[A-Za-z][\w.-]{0,40}:?)")
+_OPTION = when_used(r"--?[A-Za-z][\w.-]+")
+_NUMBERED = when_used(r"\d[A-Za-z]+\d|\d{4}")
+_WORD_AND_NUMBER = when_used(r"[A-Za-z]{5,80}\d+")
+_COMMENT = when_used(r"[ \t]+[#;!][ \t]")
+_CLOSING = ",;)}]>\\"
+_OF_A_PAIR = ("value", "val", "default", "string")  # its name is the value of another name: name="password" value="x"
+_DEEPEST = 3  # quotes within quotes
+
+
+class Private(NamedTuple):
+    """A part of a text that is masked."""
+
+    begin: int
+    end: int
+    is_secret: bool = False  # its name says so; otherwise it is only not known to be harmless
+
+
+@dataclass
+class LineValues:
+    """Reads one line.  Afterwards it tells what the line leaves open, as a value may go on in the next."""
+
+    text: str
+    known: KnownNames
+    kind: Takes = Takes.UNKNOWN  # of the next value
+    named_secret: bool = False  # a value was the name of a secret
+    inherited: bool = False  # the line is in a block of secrets
+    found: list[Private] = field(default_factory=list)
+    awaits_value: bool = False
+    open_tag: str = ""  # of a secret
+    _once: bool = False  # whether `kind` holds for one value only
+
+    def read_setting(self) -> list[Private]:
+        """Return what may be private in a line of a configuration."""
+        end = len(self.text.rstrip())
+        place = self._skip(0, end)
+        if _SECTION.fullmatch(self.text) and self.kind not in SECRETS:
+            self.kind = Takes.WORD
+        elif self.kind not in SECRETS:
+            place = self._first_name(place, end)
+        self._read(place, end, 0)
+        return self.found
+
+    def read_command(self, *, has_program: bool = True) -> list[Private]:
+        """Return what may be private in a command line, or in a list of variables."""
+        place, end = len(self.text) - len(self.text.lstrip()), len(self.text.rstrip())
+        program = self.text[place:].split(None, 1)[0] if has_program and end else ""
+        if _PROGRAM.fullmatch(program) and ("/" in program or not looks_like_password(program)):
+            place += len(program)
+        self._read(place, end, 0)
+        return self.found
+
+    def _skip(self, place: int, end: int) -> int:
+        return _matched(_BETWEEN, self.text, place, end).end()
+
+    def _first_name(self, place: int, end: int) -> int:
+        """Read the name that begins a line, and a secret that fills the rest of it; return the place behind."""
+        words = _NAME_OF_WORDS.match(self.text, place, end)
+        if words and all(map(resembles_keyword, words["name"].split())):
+            self._note_name(words["name"])
+            behind = words.end()
+        else:
+            behind = self._assignment(place, end) or self._directive(place, end)
+        first = end - len(self.text[behind:end].lstrip())
+        is_bare = place < behind and first < end and self.text[first] not in "\"'[{"
+        if self.kind is Takes.SECRET and is_bare and not self.text.startswith(('"', "'"), place):
+            comment = _COMMENT.search(self.text, first, end)
+            last = first + len(self.text[first : comment.start() if comment else end].rstrip("\\ \t").removesuffix(";"))
+            if last > first:
+                self._secret(first, last)
+            return last
+        return behind
+
+    def _directive(self, place: int, end: int) -> int:
+        word = _DIRECTIVE.match(self.text, place, end)
+        if word is None or self.text[word.end() : word.end() + 1] not in ("", " ", "\t", "\r", ";", "(", "{"):
+            return place
+        is_alone = not self.text[word.end() : end].strip(" \t;")
+        is_known = is_keyword(word[0]) or (not is_alone and (resembles_keyword(word[0]) or takes(word[0]) in SECRETS))
+        if not is_known or not _is_name(word[0]) or _WORD_AND_NUMBER.fullmatch(word[0]):
+            return place
+        self._note_name(word[0])
+        self._once = self.kind is Takes.WORD
+        return word.end()
+
+    def _assignment(self, place: int, end: int) -> int | None:
+        """Read a name with its sign, and return the place behind them."""
+        found = _ASSIGNMENT.match(self.text, place, end)
+        if found is None:
+            return None
+        group = "quoted" if found["quote"] else "name"
+        name, is_last = found[group], self.text[found.end() : found.end() + 1] in ("", " ", '"', "'")
+        is_padded = is_last and found[0] == f"{name}=" and name not in (name.upper(), name.lower())  # base64
+        is_sure = resembles_keyword(name) or takes(name) in SECRETS or self.known.has(name)
+        if not _is_name(name) or (not is_sure and (is_padded or (self.kind in SECRETS and self.awaits_value))):
+            return None
+        self._note_name(name)
+        return found.end()
+
+    def _note_name(self, name: str) -> None:
+        self.kind, self._once, self.awaits_value = takes(name), True, True
+        is_of_pair = self.named_secret and name.lower() in _OF_A_PAIR
+        if is_of_pair or (self.inherited and self.kind is Takes.UNKNOWN):
+            self.kind = Takes.SECRET if is_of_pair else Takes.MAYBE_SECRET
+        if self.kind is Takes.MAYBE_SECRET or self.kind is Takes.AMOUNT:
+            self._once = name.startswith("-")
+
+    def _read(self, place: int, end: int, depth: int) -> None:
+        while (behind := self._skip(place, end)) < end:
+            if ";" in self.text[place:behind] and not self.awaits_value:
+                self.kind = Takes.UNKNOWN
+            elif "[" in self.text[place:behind] and self.kind in SECRETS:
+                self._once = False
+            is_attached = self.kind in SECRETS and self.awaits_value and self.text[behind - 1 : behind] == "="
+            place = (
+                self._tag(behind, end)
+                or (not is_attached and self._assignment(behind, end))
+                or self._quoted(behind, end, depth)
+                or self._word(behind, end)
+            )
+
+    def _tag(self, place: int, end: int) -> int | None:
+        tag = _TAG.match(self.text, place, end)
+        if tag is None or not _is_name(tag["name"]):
+            return None
+        if self.kind in SECRETS and self.awaits_value and not self.open_tag and not tag["closes"]:
+            return None
+        if tag["closes"]:
+            self.kind, self.open_tag, self.awaits_value = Takes.UNKNOWN, "", False
+        elif not self.open_tag:
+            self._note_name(tag["name"])
+            if self.kind in SECRETS and self.text.startswith(">", tag.end()):
+                self.open_tag, self._once = tag["name"], False
+        return tag.end()
+
+    def _quoted(self, place: int, end: int, depth: int) -> int | None:
+        is_escaped = self.text[place - 1 : place] == "\\"
+        quoted = _QUOTED.match(self.text, place, end) if depth < _DEEPEST and not is_escaped else None
+        if quoted is None or (self.kind in SECRETS and self.text[quoted.end() : min(end, quoted.end() + 1)].isalnum()):
+            return None
+        first, last = quoted.span(quoted.lastindex or 0)
+        if self.kind in SECRETS:
+            self._secret(first, last)
+        else:
+            self._read(first, last, depth + 1)
+            if self.kind not in SECRETS or not self.awaits_value:
+                self.kind = Takes.UNKNOWN
+            self.awaits_value = self.kind in SECRETS
+        return quoted.end()
+
+    def _word(self, place: int, end: int) -> int:
+        is_secret = self.kind in SECRETS
+        found = _matched(_SECRET_WORD if is_secret else _WORD, self.text, place, end)
+        word = _without_closing(found[0])
+        if word.endswith("(") and not is_secret and len(word) > 1:
+            word = word[:-1]
+        if _OPTION.fullmatch(word) and word.startswith("--") and not looks_like_password(word) and is_keyword(word):
+            is_secret = False
+        if is_secret:
+            self._secret(place, place + len(word))
+            return place + len(word)
+        parts = [Private(place + begin, place + last) for begin, last in private_parts(word, self.kind, self.known)]
+        self.found += parts
+        self._after_value()
+        if _OPTION.fullmatch(word) and not parts:
+            self._note_name(word)
+        elif _DIRECTIVE.fullmatch(word.replace("/", ".").lstrip("-")) and takes(word) in SECRETS:
+            self.kind, self._once, self.awaits_value, self.named_secret = Takes.MAYBE_SECRET, False, True, True
+        return place + len(word)
+
+    def _secret(self, begin: int, end: int) -> None:
+        """Note the value of a secret's name; the blanks around it stay."""
+        value = self.text[begin:end]
+        begin += len(value) - len(value.lstrip())
+        if (value := value.strip()) and not is_no_secret(value):
+            self.found.append(Private(begin, begin + len(value), self.kind is Takes.SECRET))
+        self._after_value()
+
+    def _after_value(self) -> None:
+        self.awaits_value = False
+        if self._once:
+            self.kind = Takes.UNKNOWN
+
+
+def _is_name(word: str) -> bool:
+    is_generated = looks_like_password(word) or has_token(word) or (_NUMBERED.search(word) and word.isalnum())
+    return is_keyword(word) or not is_generated
+
+
+def _without_closing(word: str) -> str:
+    """Return a word without the signs that end a statement or a list behind it."""
+    bare = word.rstrip(_CLOSING)
+    if word.startswith("}", len(bare)) and "${" in bare:
+        return bare + "}"
+    return bare or word
+
+
+def _matched(pattern: re.Pattern[str], text: str, place: int, end: int) -> re.Match[str]:
+    found = pattern.match(text, place, end)
+    assert found is not None  # noqa: S101 - these patterns match anywhere
+    return found

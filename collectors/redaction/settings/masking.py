@@ -1,0 +1,137 @@
+"""Applies the rule to the files of one bundle: gives equal values equal masks, and remembers what was masked."""
+
+import html
+import secrets
+import string
+import threading
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+
+from collectors.redaction.detect import MASK, Finder, Secret
+from collectors.redaction.patterns.command_lines import OF_PROCESS, OF_UNIT
+from collectors.redaction.patterns.resource_arguments import OF_PARAMETER, parameter_at, private_in
+from collectors.redaction.settings.keywords import is_keyword
+from collectors.redaction.settings.quoted_lines import QuotedLines
+from collectors.redaction.settings.sections import Sections
+from collectors.redaction.settings.shapes import KnownNames, looks_like_password
+from ha_report.files.safe_regex import when_used
+
+OF_SERVICE = "setting of a service"
+_NODE = when_used(rb"""<node\b[^<>]{0,400}?\buname=["']([\w-]{1,64})""")
+_RESOURCE = when_used(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})""")
+_NAMES_IN = {
+    "hosts": when_used(rb"(?m)^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})"),
+    "accounts.txt": when_used(rb"\b[ug]id=\d+\(([\w.-]{1,64})\)"),
+    "passwd": when_used(rb"(?m)^([\w.-]{1,64}):[x*]:\d"),
+}
+_WORD = when_used(rb"""[^\s"',;=:@/]{8,}""")
+_RANDOM = when_used(rb"(?=.*\d)(?=.*[A-Za-z])[A-Za-z0-9+/]{20,}={0,2}")
+_RUN_LETTERS = 4
+
+
+class SettingsMask:
+    """What all threads have learnt from configurations; `is_stored` says that the masks may meet those of another run."""
+
+    def __init__(self, finder: Finder, *, is_stored: bool) -> None:
+        self.nodes: set[str] = set()
+        self.others: set[str] = set()
+        self.lines = QuotedLines()
+        self._finder = finder
+        self._run = "".join(secrets.choice(string.ascii_lowercase) for _ in range(_RUN_LETTERS * is_stored)).encode()
+        self._numbers: dict[int, int] = {}  # by the hash of a value
+        self._lock = threading.Lock()
+
+    def learn_names(self, file: str, text: bytes) -> None:
+        """Note the nodes and resources of a CIB, and the names in the lists of hosts and accounts."""
+        listing = _NAMES_IN.get(file.rpartition("/")[2])
+        with self._lock:
+            if listing:
+                self.others |= _lower(name for found in listing.findall(text) for name in found.split())
+            elif b"<cib" in text:
+                self.nodes |= _lower(_NODE.findall(text))
+                self.others |= _lower(_RESOURCE.findall(text))
+
+    def sections(self, head: bytes) -> Sections:
+        """Return what follows a file that begins with `head`, with the names that are known now."""
+        with self._lock:
+            return Sections(head, KnownNames(frozenset(self.nodes), frozenset(self.others)))
+
+    def find(self, sections: Sections, block: bytes) -> tuple[list[Secret], list[Secret]]:
+        """Return the masks for the configurations in the next lines of a file, and the secrets that they cover."""
+        text, found = block.decode("latin-1"), []
+        for reader, begin, end in sections.within(text):
+            found += [_stripped(block, secret.moved(begin)) for secret in self._finder.find(block[begin:end])]
+            place = begin
+            for line in text[begin:end].split("\n"):
+                for part in reader.read(line):
+                    is_sure = part.is_secret and not is_keyword(line[part.begin : part.end])
+                    found.append(Secret(place + part.begin, place + part.end, OF_SERVICE, is_sure, place))
+                place += len(line) + 1
+        return [self._numbered(block, secret) for secret in joined(block, found)], found
+
+    def of_commands(self, text: bytes, found: Sequence[Secret]) -> list[Secret]:
+        """Return `found`, in which the arguments of units and resources have numbered masks; these are remembered."""
+        found = self._of_parameters(text, found)
+        arguments = [secret for secret in found if secret.name in (OF_UNIT, OF_PROCESS)]
+        if not arguments:
+            return list(found)
+        masks = joined(text, arguments)
+        masks = [self._numbered(text, secret) if secret.name == OF_UNIT else secret for secret in masks]
+        self.learn_lines(text, [secret for secret in masks if secret.name == OF_UNIT])
+        return [*masks, *(secret for secret in found if secret.name not in (OF_UNIT, OF_PROCESS))]
+
+    def _of_parameters(self, text: bytes, found: Sequence[Secret]) -> Sequence[Secret]:
+        arguments = [secret for secret in found if secret.name == OF_PARAMETER]
+        for name, (begin, end) in filter(None, {parameter_at(text, secret.starts) for secret in arguments}):
+            unescaped = html.unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
+            self.learn_parameter(name, unescaped)
+        masks = [self._numbered(text, secret) for secret in joined(text, arguments)]
+        return [*masks, *(secret for secret in found if secret.name != OF_PARAMETER)] if masks else found
+
+    def learn_parameter(self, name: bytes, value: bytes) -> None:
+        """Remember the arguments in a resource's parameter; one word alone may be a name, and is no quote of them."""
+        found = [Secret(*span, OF_PARAMETER, elsewhere=False, starts=0) for span in private_in(name, value)]
+        if found and (b" " in value or value.startswith(b"-")):
+            self.lines.learn(value, 0, len(value), [self._numbered(value, secret) for secret in joined(value, found)])
+
+    def learn_lines(self, text: bytes, masks: Sequence[Secret]) -> None:
+        """Remember the lines that have `masks`, which are in order."""
+        for begin, of_line in groupby(masks, lambda secret: text.rfind(b"\n", 0, secret.begin) + 1):
+            inside = list(of_line)
+            end = text.find(b"\n", inside[0].begin)
+            self.lines.learn(text, begin, end if end >= 0 else len(text), inside)
+
+    def _numbered(self, text: bytes, secret: Secret) -> Secret:
+        with self._lock:
+            number = self._numbers.setdefault(hash(text[secret.begin : secret.end]), len(self._numbers) + 1)
+        return secret._replace(mask=b"%b~%b%d" % (MASK, self._run, number))
+
+
+def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
+    """Yield what looks like a password in a value that the rule has masked: that is masked in all files."""
+    for word in {*_WORD.findall(value), *(() if b" " in value or b"/" in value[:1] else (value,))}:
+        if looks_like_password(word.decode("latin-1")) or (name != OF_PROCESS and _RANDOM.fullmatch(word)):
+            yield word
+
+
+def joined(text: bytes, found: Iterable[Secret]) -> list[Secret]:
+    """Return the secrets in order; those that overlap, or that only blanks separate, are one."""
+    result: list[Secret] = []
+    for secret in sorted(found):
+        if result and not text[result[-1].end : secret.begin].strip(b" \t"):
+            name = secret.name if result[-1].name == OF_SERVICE else result[-1].name
+            result[-1] = result[-1]._replace(end=max(result[-1].end, secret.end), name=name)
+        else:
+            result.append(secret)
+    return result
+
+
+def _stripped(text: bytes, secret: Secret) -> Secret:
+    """Return a secret without the blanks around it, which are a common fault."""
+    value = text[secret.begin : secret.end]
+    begin = secret.end - len(value.lstrip())
+    return secret._replace(begin=begin, end=begin + len(value.strip())) if value.strip() else secret
+
+
+def _lower(names: Iterable[bytes]) -> set[str]:
+    return {name.decode("latin-1").lower() for name in names}

@@ -1,0 +1,31 @@
+"""Finds the hosts and accounts that stay in a masked configuration, so that they can get pseudonyms."""
+
+from collections.abc import Iterator
+
+from collectors.redaction.settings.keywords import is_keyword, words_of
+from collectors.redaction.settings.names import ACCOUNT, HOST, Takes, takes
+from ha_report.files.safe_regex import when_used
+
+_COMMENT = when_used(r"(?m)^[ \t]*(?:#|;|//).*")
+# A name with a sign, in a tag or as an option anywhere; with a blank only at the beginning of a line.
+_SETTING = when_used(
+    r"""(?m)(?:^[ \t]*(?P<words>[a-z]{2,20}(?: [a-z]{2,20}){1,3})[ \t]*="""
+    r"""|(?<![\w.])(?P<name>[A-Za-z][\w.-]{0,80})(?:["']?\]?[ \t]{0,40}(?:=>|[=:>]))"""
+    r"""|(?:^[ \t]*|[;{][ \t]*|--?)(?P<first>[A-Za-z][\w.-]{0,80})[ \t])"""
+    r"""(?=[ \t"'\[]{0,40}(?P<value>[\w.@:-]{1,253}(?:["']?[, ] ?["']?[\w.@:-]{1,253}(?![\w.@:-]*=)){0,20}))"""
+)
+_ITEM = when_used(r"(?<![\w.@:-])[A-Za-z_][\w.@-]*")
+_IN_URL = when_used(r"://(?:[^\s/]{0,200}@)?([\w.:,-]{1,1000})")
+
+
+def parties_in(text: str) -> Iterator[tuple[bool, str]]:
+    """Yield each name in a configuration that is no keyword, and whether it is that of an account and not of a host."""
+    text = _COMMENT.sub("", text)
+    found = [(False, host) for hosts in _IN_URL.findall(text) for host in _ITEM.findall(hosts)]
+    for setting in _SETTING.finditer(text):
+        name = setting["words"] or setting["name"] or setting["first"]
+        last = next((word for word in reversed(words_of(name)) if not word.isdigit()), "")
+        if takes(name) is Takes.WORD and (ACCOUNT.fullmatch(last) or HOST.fullmatch(last)):
+            value = setting["value"].partition(" ")[0] if setting["first"] else setting["value"]
+            found += [(bool(ACCOUNT.fullmatch(last)), item) for item in _ITEM.findall(value)]
+    return ((is_account, name) for is_account, name in dict.fromkeys(found) if not is_keyword(name))

@@ -1,0 +1,90 @@
+"""Remembers the lines of configurations and units that have masked parts, and finds them where they are quoted.
+
+A plain word that is masked in its line cannot be masked everywhere, as it is most often just a word.
+"""
+
+import threading
+from bisect import bisect_left
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import pairwise
+from os.path import commonprefix
+
+from collectors.redaction.detect import Secret
+from ha_report.files.safe_regex import when_used
+from ha_report.literal_search import Match, literal_finder
+
+SHORTEST = 12  # bytes of a line that is found within a text; a shorter one counts only alone, or in quotes
+HEAD = 32  # bytes of a line that are searched for; a quote may be cut off behind them
+MOST_LINES = 100_000
+BLANKS = when_used(rb"\s+")
+CUT = when_used(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
+
+
+class QuotedLines:
+    """The lines that all threads have found."""
+
+    def __init__(self) -> None:
+        self._lines: dict[bytes, tuple[Secret, ...]] = {}
+        self._lock = threading.Lock()
+        self._sorted: list[bytes] = []
+        self._find: Callable[[bytes], Iterable[Match]] | None = None
+
+    def __bool__(self) -> bool:
+        return bool(self._lines)
+
+    def learn(self, text: bytes, begin: int, end: int, secrets: Sequence[Secret]) -> None:
+        """Remember the line from `begin` to `end` with its `secrets`: as it stands, and with single blanks."""
+        if len(self._lines) >= MOST_LINES:
+            return
+        cuts = [begin, *(min(max(place, begin), end) for secret in secrets for place in secret[:2]), end]
+        pieces = [text[first:last] for first, last in pairwise(cuts)]
+        for form in (pieces, [BLANKS.sub(b" ", piece) for piece in pieces]):
+            line, places = _joined([form[0].lstrip(), *form[1:-1], form[-1].rstrip()], secrets)
+            with self._lock:
+                self._lines.setdefault(line, places)
+                if len(line) < SHORTEST:
+                    self._lines.setdefault(b'"%b"' % line, tuple(place.moved(1) for place in places))
+
+    def learn_beginning(self, line: bytes, length: int) -> None:
+        """Remember a line that is known also as it is quoted with only its first `length` bytes."""
+        if secrets := [secret for secret in self._lines.get(line, ()) if secret.begin < length]:
+            self.learn(line, 0, length, secrets)
+
+    def as_a_whole(self, text: bytes) -> list[Secret]:
+        """Return the secrets of a text that is one of the lines."""
+        return [secret.moved(len(text) - len(text.lstrip())) for secret in self._lines.get(text.strip(), ())]
+
+    def within(self, text: bytes) -> Iterator[Secret]:
+        """Yield the secrets of the lines that a text quotes, whole or cut off."""
+        for _, begin, _ in self._finder()(text) if self._lines else ():
+            quote = text[begin : begin + 64 * HEAD]
+            after = bisect_left(self._sorted, quote)
+            for line in self._sorted[max(0, after - 2) : after + 1]:
+                length = len(commonprefix([line, quote]))  # noqa: RUF071 - of bytes, not of paths
+                is_whole = length == min(len(line), len(quote)) and not quote[length : length + 1].isalnum()
+                if (is_whole and _is_searched(line)) or (length >= HEAD and CUT.match(quote, length)):
+                    end = len(line) if text.startswith(line, begin) else length
+                    inside = (secret for secret in self._lines[line] if secret.begin < end)
+                    yield from (secret._replace(end=min(secret.end, end)).moved(begin) for secret in inside)
+
+    def _finder(self) -> Callable[[bytes], Iterable[Match]]:
+        with self._lock:
+            if self._find is None or len(self._sorted) != len(self._lines):
+                self._sorted = sorted(self._lines)
+                heads = sorted({line[:HEAD] for line in self._sorted if _is_searched(line)})
+                self._find = literal_finder(heads) if heads else lambda _text: ()
+            return self._find
+
+
+def _is_searched(line: bytes) -> bool:
+    return len(line) >= SHORTEST or line.startswith(b'"')
+
+
+def _joined(pieces: Sequence[bytes], secrets: Sequence[Secret]) -> tuple[bytes, tuple[Secret, ...]]:
+    """Return a line of pieces of which every second one is a secret, and the places of these in it."""
+    places, end = [], 0
+    for before, value, secret in zip(pieces[::2], pieces[1::2], secrets, strict=False):
+        begin = end + len(before)
+        end = begin + len(value)
+        places.append(secret._replace(begin=begin, end=end, starts=0))
+    return b"".join(pieces), tuple(places)

@@ -1,0 +1,92 @@
+"""Arguments in the parameters of resources, in stack traces and in logged logins.  What is masked is between « and »."""
+
+import re
+from xml.sax.saxutils import quoteattr
+
+import pytest
+
+from collectors.redaction.mask_file import Redactor
+from ha_report.files.masked_values import without_numbers
+from tests.masking.test_masked_outputs import files_in, run
+from tests.masking.test_quoted_settings import CIB, bundle, outputs
+
+PARAMETERS = [
+    ("cmdline_options", "--port 8080 -x «{}» --config /etc/shop.conf"),
+    ("run_opts", "-v /srv/shop:/data -e OTHER=«{}»"),
+    ("java_opts", "-Xmx2g -Dshop.other=«{}»"),
+    ("additional_parameters", "--other=«{}» --port=3306"),
+    ("monitor_cmd", "frobnicate -q «{}»"),
+    ("args", "-y «{}»"),
+    ("options", "-k «{}»"),
+]
+PLACES = [
+    '<nvpair id="a" name="{0}" value="{1}"/>',
+    '<nvpair value="{1}" id="a" name="{0}"/><nvpair name="user" value="frobnicate"/>',
+    '\tparams user=frobnicate {0}="{1}" pidfile=frobnicate',
+    "+ OCF_RESKEY_x_{0}='{1}'",
+    "+  /cib/configuration/resources/primitive[@id='a']/instance_attributes/nvpair[@id='a-{0}']:  @value={1}",
+]
+CALLS = [
+    "#0 /srv/shop/db.php(12): open_store('10.0.0.1', '«{}»', 3306, Array)",
+    "#0 /srv/shop/db.php(12): PDO->__construct('«{}»')#012#1 /srv/shop/frobnicate.php(3): run()#012#2 {{main}}",
+    "#3 [internal function]: Store::open('«{}»', NULL)",
+    '\tShop::Store::open("/var/lib/shop", "«{}»") called at /opt/shop/frobnicate line 9',
+    '    link = MySQLdb.connect("frobnicate", "root", "«{}»")',
+    "Auth: (7) Login OK: [ann/«{}»] (from client switch1 port 0)",
+    "Auth: (7) Invalid user (ldap: not found): [ann@example.com/«{}»] (from client switch1 port 0 cli 0a-1b)",
+    "login failed for ann:«{}»",
+    "C: a1 LOGIN ann «{}»",
+]
+OTHERS = [
+    '<nvpair name="run_opts" value="-e &quot;OTHER=«sun&amp;flower»&quot; --rm"/>',
+    'params run_opts="-e \\"OTHER=«sunflower»\\" --rm"',
+    "pcs resource update job 'cmdline_options=-x «sunflower»' user=frobnicate",
+    "params args=«sunflower» user=frobnicate",
+    "#0 /srv/shop/db.php(12): open_store('«sun'flower»')",
+    "SMTP<< AUTH PLAIN «AGFubgBzdW5mbG93ZXI=»",
+    "250-AUTH PLAIN XOAUTH2X LOGIN",
+    '<nvpair name="options" value="rw,noatime,frobnicate"/>',
+    '<nvpair name="restore_command" value="cp /var/lib/pgsql/archive/%f %p"/>',
+    '<parameter name="cmdline_options" required="0"><content value="frobnicate"/>',
+    "Auth: (7) Login OK: [ann/<via Auth-Type = eap>] (from client switch1 port 0)",
+    "Auth: (7) Login incorrect: [ann] (from client switch1 port 0)",
+    "Login failed for db01:5432",
+]
+SECRETS = ["sunflower", "48151623", "blue-harbor-lamp", "Tr0ub4dor!3"]
+
+
+def assert_masked_as_marked(example):
+    masked = Redactor().text(re.sub("[«»]", "", example))
+    assert without_numbers(masked) == re.sub("«.*?»", "******", example)
+
+
+@pytest.mark.parametrize("place", PLACES)
+@pytest.mark.parametrize(("name", "value"), PARAMETERS)
+def test_only_harmless_arguments_stay_in_a_parameter(place, name, value):
+    for secret in SECRETS:
+        assert_masked_as_marked(place.format(name, value.format(secret)))
+
+
+@pytest.mark.parametrize("example", [*(call.format(secret) for call in CALLS for secret in SECRETS), *OTHERS])
+def test_a_secret_is_found_by_its_place(example):
+    assert_masked_as_marked(example)
+
+
+@pytest.mark.parametrize("arguments", ['-x "sunflower" --port 80', "-xsunflower", "sunflower"])
+def test_the_arguments_of_a_resource_are_in_no_bundle_and_no_output(tmp_path, arguments):
+    pair = f'<nvpair id="o" name="cmdline_options" value={quoteattr(arguments, {chr(34): "&quot;"})}/>'
+    agent = f'class="ocf" provider="heartbeat" type="anything"><instance_attributes id="i">{pair}</instance_attributes>'
+    cib = CIB.replace('class="systemd" type="shop"/>', f"{agent}</primitive>")
+    quotes = [f"anything(shop)[900]: ERROR: nohup /opt/shop {arguments} could not be started"] * (" " in arguments)
+    source = bundle(tmp_path / "in", quotes, {"node01/cib.xml": cib})
+    run("redact", source, tmp_path / "copy")
+    run("analyze", "--no-redact", source, "-o", tmp_path / "plain")
+    assert any("sunflower" in text for text in files_in(tmp_path / "plain").values())
+    copy = {path.name: path.read_text() for path in (tmp_path / "copy/node01").iterdir()}
+    for found in (copy, outputs(source, tmp_path / "report")):
+        assert [name for name, text in found.items() if "sunflower" in text] == []
+
+
+def test_a_resource_keeps_its_name_if_that_is_also_an_argument():
+    masked = Redactor().text('<primitive id="frobnicate"><nvpair name="args" value="frobnicate"/>')
+    assert without_numbers(masked) == '<primitive id="frobnicate"><nvpair name="args" value="******"/>'

@@ -1,0 +1,81 @@
+"""An output that quotes a service's configuration or unit masks it as a bundle does, also if the bundle was never masked."""
+
+import pytest
+
+from tests.masking.test_masked_outputs import files_in, run
+
+CIB = """<cib epoch="1" num_updates="1" admin_epoch="0"><configuration><nodes><node id="1" uname="node01"/>
+<node id="2" uname="node02"/></nodes><resources><primitive id="shop" class="systemd" type="shop"/></resources>
+</configuration><status/></cib>"""
+LOG = """\
+2026-11-23T01:00:00+00:00 node02 pacemaker-controld[9]:  notice: Result of start operation for shop on node02: ok
+2026-11-23T02:01:30+00:00 node02 pacemaker-controld[9]:  notice: Result of stop operation for shop on node02: ok
+2026-11-23T02:01:35+00:00 node01 pacemaker-controld[9]:  notice: Requesting local execution of start operation for shop on node01
+{}2026-11-23T02:01:37+00:00 node01 pacemaker-controld[9]:  notice: Result of start operation for shop on node01: error (failed)
+"""
+REJECTS = "shop[900]: error: /etc/shop/shop.conf:2: unknown option"
+
+
+def bundle(folder, messages, files):
+    lines = "".join(f"2026-11-23T02:01:36+00:00 node01 {message}\n" for message in messages)
+    for name, text in {"node01/cib.xml": CIB, "node01/journal.log": LOG.format(lines), **files}.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+    return folder
+
+
+def configuration(lines):
+    return f"# ha-report: service-config\n==> /etc/shop/shop.conf\n{lines}\n\n"
+
+
+def outputs(source, report):
+    run("analyze", source, "-o", report)
+    return files_in(report) | {"show": run("show", source)}
+
+
+@pytest.mark.parametrize(
+    ("lines", "quoted"),
+    [
+        ("port = 80\nother  =\tsunflower!\nmore = sunflower", '"other = ******'),
+        ("password: |\n  sunflower", '"******'),
+        ("port = 80\nallow sunflower " + "10.0.0.1 " * 60 + "sunflower", '"allow ******'),
+    ],
+)
+def test_the_line_that_a_service_rejects_is_quoted_with_its_mask(tmp_path, lines, quoted):
+    source = bundle(tmp_path / "in", [REJECTS], {"node01/service_config.txt": configuration(lines)})
+    found = outputs(source, tmp_path / "report")
+    assert f"line 2 of /etc/shop/shop.conf, {quoted}" in " ".join(found["show"].split())
+    assert [name for name, text in found.items() if "sunflower" in text] == []
+    assert "sunflower" in run("show", "--no-redact", source)
+
+
+def test_the_command_of_a_unit_is_quoted_with_its_mask(tmp_path):
+    unit = (
+        "# ha-report: units\nId=shop.service\nLoadState=loaded\nFragmentPath=/etc/systemd/system/shop.service\n\n"
+        "==> /etc/systemd/system/shop.service\n[Service]\nExecStartPre=/opt/shop/check sunflower \\\n  -x sunflower\n"
+        "ExecStart=/opt/shop/shopd sunflower\n"
+    )
+    messages = [
+        "systemd[1]: shop.service: Control process exited, code=exited, status=1/FAILURE",
+        "systemd[1]: shop.service: Failed with result 'exit-code'.",
+    ]
+    source = bundle(tmp_path / "in", messages, {"node01/units.txt": unit})
+    assert "sunflower" in run("show", "--no-redact", source)
+    assert [name for name, text in outputs(source, tmp_path / "report").items() if "sunflower" in text] == []
+
+
+@pytest.mark.parametrize(
+    ("own", "other", "differs"),
+    [
+        ("sunflower", "tangerine", True),
+        ("sunflower", "sunflower", False),
+        ("******~abcd1", "******~wxyz2", False),  # of two runs, so it is not known
+    ],
+)
+def test_a_redacted_bundle_still_shows_whether_the_nodes_have_one_password(tmp_path, own, other, differs):
+    values = {"node01": own, "node02": other}
+    files = {f"{node}/service_config.txt": configuration(f"password = {value}") for node, value in values.items()}
+    run("redact", bundle(tmp_path / "in", [], files), tmp_path / "out")
+    shown = " ".join(run("show", tmp_path / "out").split())
+    assert ('/etc/shop/shop.conf has "password = ******~' in shown) == differs
+    assert "sunflower" not in shown
