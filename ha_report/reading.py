@@ -18,7 +18,7 @@ from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
 from ha_report.processes import cores
-from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown
+from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, refusals, shown
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
 from parsers.logs.gathering import drop_run_of_crm_report
@@ -54,6 +54,8 @@ def read_incident(
     *,
     cluster: str | None = None,
     on_read: OnRead = ignore_progress,
+    on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
+    converts_journals: bool = True,
 ) -> Iterator[tuple[Incident, list[str]]]:
     """Give the incident that `sources` describe, and a line for each part of them that could not be read.
 
@@ -65,15 +67,20 @@ def read_incident(
     NothingToRead if no source can be read.
 
     Of several clusters in the files, the incident is of that with the name or node `cluster`, else of that with most trouble.
+
+    With `on_open`, archives are unpacked whole, and it is called with each folder or file and the name that stands before
+    its files.  Without `converts_journals` no other program is run, so binary journals stay unread.
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
-        opener = Opener(folder or Path(os.devnull), progress, limits or Limits())
+        opener = Opener(folder or Path(os.devnull), progress, limits or Limits(), whole=on_open is not None)
         opened = list(opener.sources(sources, problems))
         opened += opener.nested(opened) if folder else ()
         alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
         named = [(source.root, _label(source, alone)) for source in opened]
-        options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read)
+        if on_open:
+            on_open(named)
+        options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read, converts_journals)
         readings, window = _read_window(named, zone, window, options)
         drop_run_of_crm_report(readings)
         _name_archives(opened, alone, readings.inputs)
@@ -95,7 +102,8 @@ def read_incident(
             return
         incident = build([shown(source) for source in sources], readings, window)
         if problems or not has_error(incident):
-            raise NothingToRead(_nothing(sources, problems + silent))
+            refused = (line for source in opened for line in refusals(source.given, source.refused))
+            raise NothingToRead(_nothing(sources, [*dict.fromkeys((*problems, *silent, *refused))]))
         yield incident, problems
 
 

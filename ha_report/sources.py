@@ -10,9 +10,10 @@ import os
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
@@ -20,6 +21,7 @@ from collectors.archives.limits import Limits
 from collectors.archives.recognise import is_archive_file
 from ha_report.errors import UserError
 from ha_report.files.bundle import some_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.model import InputFile
 from parsers.bundles import MemberChoice, files_of
 
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
 MOST_NESTED = 100  # archives inside the sources that are unpacked
 DEEPEST_NESTED = 3  # of them, inside one another
 STDIN = "-"  # the source that is standard input
+_MOST_REASONS = 5  # each refused link has a reason of its own
 BEYOND_LIMIT = "an archive that is not unpacked"
 _FIRST_PARTS = ("00", "01", "aa")  # how their names end
 
@@ -54,6 +57,7 @@ class Opener(NamedTuple):
     scratch: Path
     progress: Callable[[str], None]
     limits: Limits
+    whole: bool = False  # also unpack what the layout of a bundle shows as unrelated
 
     def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[Opened]:
         """Yield the sources that can be opened; add a line to `problems` for each other one."""
@@ -103,9 +107,11 @@ class Opener(NamedTuple):
     def _archive(self, given: str, files: Path | Parts, into: Path) -> Opened:
         """Unpack what is worth reading of an archive."""
         path = files if isinstance(files, Path) else _joined(given, files, into.with_suffix(".joined"))
-        archive, unopened = _chosen(path, into, self.limits)
+        archive, unopened = _chosen(path, into, self.limits, whole=self.whole)
         refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
         problems = [f"{given}: {archive.damage}"] if archive.damage else []
+        beyond = [entry for entry, member in zip(refused, archive.refused, strict=True) if member.is_beyond_limit]
+        problems += refusals(given, beyond)
         if not isinstance(files, Path) and files.after_gap:
             problems.append(
                 f"{given}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
@@ -114,10 +120,22 @@ class Opener(NamedTuple):
         return Opened(given, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
 
 
-def _chosen(path: Path, into: Path, limits: Limits) -> tuple[Unpacked, Counter[str]]:
+def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
+    """Return a line for each of the first reasons for which members were left in an archive, with the first of them."""
+    by_reason = grouped(refused, lambda entry: entry.skipped)
+    lines = []
+    for reason, (first, *others) in islice(by_reason.items(), _MOST_REASONS):
+        more = f" (and {len(others):,} more)" if others else ""
+        lines.append(f"{given}: {first.path}{more} was {reason}")
+    return lines
+
+
+def _chosen(path: Path, into: Path, limits: Limits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
     from collectors.archives.unpack import unpack  # noqa: PLC0415
 
+    if whole:
+        return unpack(path, into, limits), Counter()
     choice = MemberChoice()
     archive = unpack(path, into, limits, choice.wants)
     if not choice.was_right(into):

@@ -92,25 +92,25 @@ class BundleFile:
         return int(moment.timestamp() + (moment.utcoffset() or moment - moment).total_seconds()) * SECOND
 
 
-def recognise_file(found: FoundFile, scratch: Path | None) -> BundleFile:
+def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
     """Return a file with its format, as far as its beginning shows it, and the reason if it is not read.
 
     If its text has to be restored, that is written to the folder `scratch`.
     """
     file = BundleFile(found, InputFile(path=found.name))
     reason = found.unreadable or (f"the same file as {found.same_as}" if found.same_as else None)
-    file.input.skipped = reason or _read_head(file, scratch)
+    file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
     if file.input.skipped is None:
         _recognise(file)
     return file
 
 
-def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
+def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: bool) -> str | None:
     """Set the head of a file that has text; return the reason if it has none."""
     path = file.found.path
     head, reason = read_head(path)
     if head.startswith(journal_file.SIGNATURE):
-        text, reason = journal_file.convert(path, scratch)
+        text, reason = journal_file.convert(path, scratch if converts_journals else None)
         if text is None:
             return reason
         file.found = file.found._replace(path=text, kind=layouts.LOG)

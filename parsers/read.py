@@ -52,6 +52,7 @@ class ReadOptions(NamedTuple):
     jobs: int = 1  # processes that share the work if there is much
     scratch: Path | None = None  # folder for texts that have to be restored; None: only plain text is read
     on_read: OnRead = ignore_progress
+    converts_journals: bool = True  # binary ones, with journalctl
 
 
 _USUAL = ReadOptions()
@@ -72,7 +73,7 @@ def read(
 
     Lines can be quoted for as long as the folder `options.scratch` exists.
     """
-    files, notes = _recognise_files(sources, options.scratch)
+    files, notes = _recognise_files(sources, options)
     window = ReadWindow(options.window.begin_us, options.window.end_us, zone)
     _skip_rotated_logs(files, window)
     _read_logs([file for file in files if file.log is not None], window, options)
@@ -115,13 +116,14 @@ def read(
     return readings
 
 
-def _recognise_files(sources: Sequence[tuple[Path, str]], scratch: Path | None) -> tuple[list[BundleFile], list[str]]:
+def _recognise_files(sources: Sequence[tuple[Path, str]], options: ReadOptions) -> tuple[list[BundleFile], list[str]]:
     """Return the files of all sources, and notes on the programs that collected them."""
     files: list[BundleFile] = []
     notes: list[str] = []
+    scratch, converts = options.scratch, options.converts_journals
     for source, name in sources:
         source_files = [
-            recognise_file(found, scratch and scratch / f"{len(files) + number}")
+            recognise_file(found, scratch and scratch / f"{len(files) + number}", converts_journals=converts)
             for number, found in enumerate(files_of(source, name))
         ]
         skip_own_reports(source_files)

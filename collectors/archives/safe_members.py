@@ -31,6 +31,7 @@ class Refusal(NamedTuple):
 
     name: str  # as the archive names it, control characters escaped
     why: str
+    is_beyond_limit: bool = False  # nothing else is wrong with it
 
 
 @dataclass
@@ -51,6 +52,10 @@ class Unpacked:
 
 class Refused(Exception):  # no error: the member is left where it is
     """Says why a member is not unpacked."""
+
+
+class BeyondLimit(Refused):
+    """Says which limit keeps a member from being unpacked."""
 
 
 @dataclass
@@ -131,7 +136,7 @@ class Unpacking(ABC):
             else:
                 self.write(archive, member, place)
         except Refused as why:
-            self.refuse(member.name, str(why))
+            self.refused.append(Refusal(_shown(member.name), str(why), isinstance(why, BeyondLimit)))
         except OSError as error:
             if error.errno not in BY_NAMES:
                 raise  # the disk's fault: what the archive holds is not known then
@@ -153,7 +158,7 @@ class Unpacking(ABC):
         if ".." in parts:
             raise Refused("its path points outside the archive")
         if len(parts) > self.limits.depth:
-            raise Refused(f"it is nested deeper than {self.limits.depth} folders")
+            raise BeyondLimit(f"it is nested deeper than {self.limits.depth} folders")
         return parts
 
     def folder(self, parts: tuple[str, ...]) -> Path:
@@ -195,7 +200,7 @@ class Unpacking(ABC):
             raise Refused(f"it is not a file, folder or link (type {member.type!r})")
         if member.issparse():
             if why := self.source.excess(member.size):
-                raise Refused(f"it is sparse, and with it {why}")
+                raise BeyondLimit(f"it is sparse, and with it {why}")
             self.source.holes += member.size
         # Neither owner nor mode are taken over: a set-uid program of a stranger must not come to life here.
         with os.fdopen(os.open(place, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:

@@ -41,6 +41,8 @@ _KEYS = {
     "event": frozenset("severity candidates values beside_status succeeded of_itself".split()),
 }
 _SHORTEST_ANCHOR = 3
+_LINE_END = when_used(r"\r\r?\n|\r|\n")  # terminals and transfers leave carriage returns that TOML does not allow
+_FENCE = when_used(r"\s*(?:`{3,}|~{3,})\w*\s*")
 _ROW = when_used(r"\s*\[\[\s*symptom\s*\]\]")
 _CANDIDATE = when_used(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
 _POSITION = when_used(r" \(at (?:line (\d+), column \d+|end of document)\)$")
@@ -71,8 +73,12 @@ class SymptomFile:
         return Path(self.name).resolve().is_relative_to(DATA.resolve())
 
     @cached_property
+    def _lines(self) -> list[str]:
+        return _without_fence(_LINE_END.split(self.data.decode("utf-8-sig")))
+
+    @cached_property
     def _content(self) -> dict[str, Any]:
-        return parsed(self.data.decode("utf-8-sig"))
+        return parsed("\n".join(self._lines))
 
     @cached_property
     def symptoms(self) -> tuple[Symptom, ...]:
@@ -87,10 +93,16 @@ class SymptomFile:
         except UnicodeDecodeError as problem:
             return [Remark(self.name, self.data.count(b"\n", 0, problem.start) + 1, "this is not UTF-8")]
         except (ValueError, RecursionError) as problem:
-            at = _POSITION.search(str(problem))
-            line = int(at[1]) if at and at[1] else len(self.data.splitlines())
-            return [Remark(self.name, line, f"this is not TOML: {_POSITION.sub('', str(problem))}")]
+            return [self._not_toml(str(problem))]
         return [self.remark(place, words) for place, words in found]
+
+    def _not_toml(self, problem: str) -> Remark:
+        at = _POSITION.search(problem)
+        line = int(at[1]) if at and at[1] else len(self.data.splitlines())
+        fence = next((number for number, text in enumerate(self._lines, 1) if _FENCE.fullmatch(text)), None)
+        if fence is not None and (fence == line or not any(map(_ROW.match, self._lines[:fence]))):
+            return Remark(self.name, fence, "this is Markdown: keep only the TOML inside its code fences")
+        return Remark(self.name, line, f"this is not TOML: {_POSITION.sub('', problem)}")
 
     def _in_rows(self) -> Iterator[tuple[Place, str]]:
         ids: set[str] = set()
@@ -124,12 +136,17 @@ class SymptomFile:
         return Remark(self.name, at + 1, words)
 
     @cached_property
-    def _lines(self) -> list[str]:
-        return self.data.decode("utf-8-sig").split("\n")
-
-    @cached_property
     def _rows(self) -> list[int]:
         return [number for number, line in enumerate(self._lines) if _ROW.match(line)]
+
+
+def _without_fence(lines: list[str]) -> list[str]:
+    """Return the lines with blanks for a Markdown fence around all of them, as it is copied from a wiki or a chat."""
+    filled = [number for number, line in enumerate(lines) if line.strip()]
+    fences = [number for number in filled if _FENCE.fullmatch(lines[number])]
+    if fences != filled[:1] + filled[-1:]:
+        return lines
+    return ["" if number in fences else line for number, line in enumerate(lines)]
 
 
 def _anchors(row: Table) -> list[str]:

@@ -131,3 +131,22 @@ def test_a_built_in_file_that_changed_needs_a_new_index():
         SymptomFile(str(path), path.read_bytes().replace(b'title = "', b'title = "x', 1)), speed=False
     ).mistakes
     assert "make knowledge" in mistake.words
+
+
+@pytest.mark.parametrize("line_end", ["\n", "\r\n", "\r", "\r\r\n"])
+@pytest.mark.parametrize("form", ["{}", "\n```toml\n{}\n```\n", "~~~\n{}\n~~~"])
+def test_a_file_is_read_with_any_line_ends_and_inside_a_markdown_fence(form, line_end):
+    def saved(text):
+        return SymptomFile("own.toml", form.format(text).replace("\n", line_end).encode())
+
+    assert [row.id for row in saved(BOTH).symptoms] == ["orders-licence-expired", "mirrord-peer-lost"]
+    [mistake] = saved(BOTH.replace('title = "its', "title = its")).mistakes()
+    assert mistake.line == 5 + form.partition("{}")[0].count("\n")
+
+
+@pytest.mark.parametrize(
+    ("form", "line"), [("Try this:\n\n```toml\n{}\n```\n", 3), ("```toml\n{}\n```\nGood luck!", 1), ("```\n{}", 1)]
+)
+def test_markdown_with_more_than_one_block_of_code_is_called_markdown(form, line):
+    [mistake] = SymptomFile("own.toml", form.format(BOTH).encode()).mistakes()
+    assert (mistake.line, mistake.words.startswith("this is Markdown")) == (line, True)

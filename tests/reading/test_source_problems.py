@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from ha_report.files.destination import NoScratch
-from ha_report.reading import name_of, read_incident
+from ha_report.reading import NothingToRead, name_of, read_incident
 from tests.archives import member, tar_of
 
 RESULT = (
@@ -119,3 +119,24 @@ def test_a_source_is_named_after_its_link_and_a_dot_after_its_folder(write, tmp_
     write({"case/ha-log": RESULT})
     (tmp_path / "latest").symlink_to("case")
     assert [name_of(source) for source in ("latest", ".", "case/..")] == ["latest", tmp_path.name, tmp_path.name]
+
+
+DEEP = "a/" * 120 + "ha-log"
+
+
+@pytest.mark.parametrize(
+    ("name", "why"),
+    [(DEEP, "it is nested deeper than 100 folders"), ("../ha-log", "its path points outside the archive")],
+)
+def test_an_archive_of_which_everything_is_refused_says_why(write, name, why):
+    write({"packed": tar_of(member(name, RESULT))})
+    with pytest.raises(NothingToRead) as refusal:
+        read("packed")
+    assert str(refusal.value).count(f"was left in the archive: {why}\n") == 1
+
+
+def test_members_beyond_a_limit_are_a_problem_also_where_others_are_read(write):
+    write({"packed": tar_of(member("ha-log", RESULT), member(DEEP, RESULT), member(f"{DEEP}.1", RESULT))})
+    files, [problem], _ = read("packed")
+    assert files == ["ha-log"]
+    assert problem.endswith("(and 1 more) was left in the archive: it is nested deeper than 100 folders")
