@@ -17,6 +17,7 @@ from ha_report.errors import UserError
 from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.changes.change import Change
 from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.facts.model import Fact
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import Period
@@ -25,6 +26,7 @@ from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident, with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
+from ha_report.incident.wording.statements import WordedFact, all_facts
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
@@ -33,6 +35,13 @@ from reports.control_characters import one_line
 
 _WHOLE_NUMBERS = ("interval_ms", "call", "rc")
 _OF_CHANGES = "time since node user command kind effect subject name before after resources text sources".split()
+_LIMITS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
+_OF_FACTS = [
+    "id",
+    "kind",
+    *_LIMITS,
+    *"lasts resource node others sides how detail reason count follows text sources".split(),
+]
 
 
 @dataclass(frozen=True)
@@ -43,6 +52,7 @@ class Loaded:
     conclusions: tuple[Finding, ...]  # the root cause first
     problems: tuple[str, ...]  # parts of the sources that could not be read
     change_rows: tuple[Change, ...] = ()  # without secrets
+    fact_rows: tuple[WordedFact, ...] = ()  # likewise
 
     @cached_property
     def events(self) -> pd.DataFrame:
@@ -58,6 +68,14 @@ class Loaded:
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
         frame: pd.DataFrame = _frame(Finding, map(_plain, self.conclusions)).drop(columns="claim")
+        return frame
+
+    @cached_property
+    def facts(self) -> pd.DataFrame:
+        """One row for each fact, in order of time; a limit that the files do not set is NaT."""
+        rows = [_fact_row(*worded) for worded in self.fact_rows]
+        timed = _timed(pd.DataFrame(rows, columns=_OF_FACTS), *_LIMITS)
+        frame: pd.DataFrame = timed.astype({"lasts": bool, "count": int})
         return frame
 
     @cached_property
@@ -160,7 +178,8 @@ def load(
         read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
     ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
-        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), _masked_changes(incident))
+        changes, facts = _masked_changes(incident), _masked_facts(incident)
+        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), changes, facts)
 
 
 def _masked_changes(incident: Incident) -> tuple[Change, ...]:
@@ -168,6 +187,21 @@ def _masked_changes(incident: Incident) -> tuple[Change, ...]:
     changes = in_original_lines(changes_of(incident), incident.line_maps)
     masked = Mask(incident)(changes) if changes else ()
     return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
+
+
+def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
+    """Return the facts without secrets, and with the names of files that the other tables have."""
+    worded = in_original_lines(all_facts(incident), incident.line_maps)
+    masked = Mask(incident)(worded) if worded else ()
+    return tuple(
+        new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)
+    )
+
+
+def _fact_row(fact: Fact, text: str) -> dict[str, object]:
+    limits = map(utc, (*fact.begin, *(fact.end or (None, None))))
+    words = {"kind": fact.kind.value, "detail": fact.detail and str(fact.detail), "text": str(text)}
+    return _plain(fact) | dict(zip(_LIMITS, limits, strict=True)) | words | {"lasts": fact.lasts}
 
 
 def _period_row(period: Period) -> tuple[object, ...]:

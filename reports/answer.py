@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
+from ha_report.incident.wording.times import duration_text
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
-from reports.formatting import duration_text, list_text
+from reports.formatting import list_text
 from reports.summary_data import AnswerPart
 
 LABELS = {

@@ -15,6 +15,7 @@ from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
+from ha_report.incident.wording.statements import all_facts
 from ha_report.times import utc
 from reports.build_summary import group_failures, summary_as_read
 from reports.configuration_table import settings_of
@@ -58,7 +59,7 @@ def build_report(
     report.placement = tuple(
         Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
     )
-    report.downtime = downtime(incident)
+    report.downtime, report.facts = downtime(incident), all_facts(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)
     report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
     report.older = older_failures(incident, findings, report.verdict)

@@ -18,8 +18,6 @@ from ha_report.translation import Phrase
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}
 UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
 TWO_DIGITS = 10
-DURATIONS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
-MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
 LINES_AT_ONCE = 1000  # of a long file that are joined and written
 _MINUTE = 60 * SECOND
 
@@ -70,14 +68,6 @@ def interval_text(interval_ms: int) -> str:
     if rest or not minutes:
         return Phrase("{count} s", count=f"{interval_ms / 1000:g}")
     return Phrase("{count} min", count=str(minutes))
-
-
-def duration_text(seconds: float) -> str:
-    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days"."""
-    if seconds < TWO_DIGITS:
-        return Phrase("{count} s", count=f"{seconds:.1f}".removesuffix(".0"))
-    size, template = next(unit for unit in DURATIONS if seconds < MOST_OF_A_UNIT * unit[0] or unit is DURATIONS[-1])
-    return Phrase(template, count=f"{seconds / size:,.0f}")
 
 
 def operation_text(operation: str, interval_ms: int | None) -> str:

@@ -19,7 +19,9 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.changes.change import Change
+    from ha_report.incident.facts.model import Fact
     from ha_report.incident.finding import Finding, Part
+    from ha_report.incident.history.bounds import Bounds
     from ha_report.incident.history.downtime import Gap
     from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.model import FailedOperation, InputFile, ResourceState, Source
@@ -103,7 +105,34 @@ def without_events(report: Report) -> dict[str, Any]:
         "notes": [str(note) for note in report.notes],
         "changes": [change_entry(change) for change in report.changes],
         "differences": [difference_entry(difference) for difference in report.differences],
+        "facts": [fact_entry(*worded) for worded in report.facts],
     }
+
+
+def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
+    """Return a fact, with its sentence in English."""
+    return {
+        "id": fact.id,
+        "kind": fact.kind.value,
+        "begin": bounds_entry(fact.begin),
+        "end": fact.end and bounds_entry(fact.end),
+        "resource": fact.resource,
+        "node": fact.node,
+        "others": list(fact.others),
+        "sides": [list(side) for side in fact.sides],
+        "how": fact.how,
+        "detail": fact.detail,
+        "reason": fact.reason,
+        "count": fact.occurrences,
+        "follows": fact.follows,
+        "text": text,
+        "sources": [place(source) for source in fact.sources],
+    }
+
+
+def bounds_entry(time: Bounds) -> dict[str, str | None]:
+    """Return the times between which something happened."""
+    return {"earliest": iso(utc(time.earliest_us)), "latest": iso(utc(time.latest_us))}
 
 
 def state_entry(state: ServiceState) -> dict[str, Any]:
@@ -212,6 +241,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "resource": finding.resource,
         "node": finding.node,
         "time": iso(finding.time),
+        "facts": list(finding.claim.facts),
         "evidence": [line._asdict() for line in finding.evidence],
         "remedy": list(finding.remedy),
         "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],
@@ -227,6 +257,7 @@ def part_entry(part: Part) -> dict[str, Any]:
         "text": part.sentence,
         "speaker": part.speaker,
         "words": part.words,
+        "facts": list(part.facts),
         "evidence": [line._asdict() for line in part.proof],
     }
 
@@ -252,6 +283,7 @@ def story_entry(step: StoryStep) -> dict[str, Any]:
         "kind": step.kind,
         "text": step.sentence,
         "source": place(step.source),
+        "facts": list(step.facts),
     }
 
 

@@ -23,6 +23,7 @@ from ha_report.incident.model import (
 )
 from ha_report.incident.node_answers import ClusterAnswers
 from ha_report.incident.node_differences import Difference
+from ha_report.incident.wording.statements import WordedFact
 from reports.event_table import EventRow, EventTable
 from reports.node_cards import NodeCard
 from reports.summary_data import FailureGroup, Summary
@@ -45,6 +46,7 @@ class StoryStep(NamedTuple):
     kind: str  # "failed", "moved", "lost", ...
     sentence: str
     source: Source | None  # a line that reports it
+    facts: tuple[str, ...] = ()  # the ids of those that it tells
 
 
 class Excerpt(NamedTuple):
@@ -189,6 +191,7 @@ class Report(Summary):
     excerpt: Excerpt  # for a terminal it is empty, unless there is no story
     events: EventTable = EventTable()  # noqa: RUF009 - a tuple
     quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
+    facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
     downtime: tuple[Gap, ...] = ()
     settings: tuple[Setting, ...] = ()

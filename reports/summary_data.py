@@ -50,6 +50,7 @@ class AnswerPart(NamedTuple):
     kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
     label: str | None
     text: str | None
+    facts: tuple[str, ...] = ()  # the ids of those that it tells
 
     @property
     def whole(self) -> str:

@@ -118,7 +118,7 @@ def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> I
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
     told = (report.verdict.cause or "") if report.verdict.is_healthy else ""
-    findings = [each for each in report.other_findings if each not in report.advice and each.title not in told]
+    findings = [each for each in report.other_findings if not each.claim.is_about_future and each.title not in told]
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MOST_ROWS]:
@@ -126,7 +126,8 @@ def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> I
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)
-    advice = [finding for finding in report.advice if everything or finding not in report.dormant_bugs]
+    dormant = set(map(id, report.dormant_bugs))
+    advice = [finding for finding in report.advice if everything or id(finding) not in dormant]
     if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
     for finding in advice[:MOST_ROWS]:

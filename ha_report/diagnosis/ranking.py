@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.partitions import needs_quorum
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures, failures_of_resource
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.story.chapters import chapters, is_outdated
 from ha_report.times import microseconds
@@ -168,8 +168,13 @@ def _is_long_before(incident: Incident, finding: Finding, latest: datetime | Non
     if finding.resource is None or finding.time is None or latest is None or latest - finding.time < _LONG_BEFORE:
         return False
     name = base_name(finding.resource)
-    is_shown = any(base_name(state.id) == name for state in incident.resources)
-    return not is_shown and all(each.operation == "monitor" for each in failures(incident) if each.resource == name)
+    is_shown = name in _shown_resources(incident)
+    return not is_shown and all(each.operation == "monitor" for each in failures_of_resource(incident, name))
+
+
+@per_incident
+def _shown_resources(incident: Incident) -> set[str]:
+    return {base_name(state.id) for state in incident.resources}
 
 
 def _likely_restarted(incident: Incident) -> frozenset[str]:

@@ -12,6 +12,7 @@ from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
+from ha_report.incident.nodes.routed_actions import name_remote_nodes
 from ha_report.incident.operations.attribute_agent_lines import attributed
 from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.failed_operations import failed_operations
@@ -35,6 +36,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
     ordered = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
+    name_remote_nodes(readings, ordered)
     agents |= {
         instance.id: instance.agent
         for snapshot in snapshots

@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.files.masked_values import are_comparable, without_numbers
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import addresses
 from ha_report.incident.grouping import grouped
@@ -42,6 +43,8 @@ def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDiffe
     for path, file in config_files(incident, node).items():
         if path in theirs and file.is_whole and theirs[path].is_whole:
             own, other = _neutral(incident, node, file), _neutral(incident, peer, theirs[path])
+            if not are_comparable([*own.values(), *other.values()]):
+                own, other = _without_numbers(own), _without_numbers(other)
             found += _paired(path, _surplus(own, other), _surplus(other, own))
     return tuple(found)
 
@@ -63,6 +66,11 @@ def _neutral(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine
         )
 
     return {line: _TOKEN.sub(lambda word: neutral(word[0]), line.text) for line in file.lines}
+
+
+def _without_numbers(texts: dict[ConfigLine, str]) -> dict[ConfigLine, str]:
+    """Return lines whose masks were numbered by different runs with all masks alike: whether they differ is unknown."""
+    return {line._replace(text=without_numbers(line.text)): without_numbers(text) for line, text in texts.items()}
 
 
 def _surplus(own: dict[ConfigLine, str], other: dict[ConfigLine, str]) -> list[ConfigLine]:

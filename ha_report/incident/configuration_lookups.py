@@ -287,6 +287,13 @@ def failure_timeout_of(incident: Incident, name: str) -> str | None:
     return timeout if timeout and timeout.strip("0smh") else None
 
 
+def migration_threshold_of(incident: Incident, name: str) -> str | None:
+    """Return the migration-threshold of a resource; None if no configuration has the resource."""
+    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
+    threshold = _meta_of(incident, name, "migration-threshold") or defaults.get("migration-threshold")
+    return threshold or ("INFINITY" if resource_of(incident, name) else None)
+
+
 def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:
     """Return the variables of sbd on a node; if its file is missing, those of another node, which should be the same."""
     files = [(owner, facts.sbd_settings) for owner, facts in machine_facts(incident) if facts.sbd_settings]

@@ -53,6 +53,7 @@ class Claim(NamedTuple):
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
     over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
+    facts: tuple[str, ...] = ()  # the ids of those that it explains, and that its title tells
     caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
 
     @property
@@ -86,6 +87,7 @@ class Part(NamedTuple):
     proof: tuple[Evidence, ...] = ()
     speaker: str | None = None  # of a quotation: the program or log
     words: str | None = None  # of a quotation: the words alone
+    facts: tuple[str, ...] = ()  # the ids of those that it tells
 
 
 class Finding(NamedTuple):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from functools import reduce
+from itertools import islice
 
 from ha_report.files.safe_regex import when_used
 from ha_report.times import TimeWord
@@ -48,9 +49,15 @@ def alternatives(names: Iterable[str]) -> str:
 
 def some(names: Sequence[str]) -> str:
     """Return a list of names for a sentence; of many, the first ones and the number of the others."""
-    if len(names) <= _MOST_NAMES:
-        return listed(names)
-    return listed([*names[: _MOST_NAMES - 1], Phrase("{count} more", count=f"{len(names) - _MOST_NAMES + 1:,}")])
+    return some_of(names, len(names))
+
+
+def some_of(names: Iterable[str], count: int) -> str:
+    """Return the same as `some` for `count` names, of which only the first are read."""
+    first = list(islice(names, _MOST_NAMES))
+    if count <= _MOST_NAMES:
+        return listed(first)
+    return listed([*first[:-1], Phrase("{count} more", count=f"{count - _MOST_NAMES + 1:,}")])
 
 
 def _commas(names: Iterable[str]) -> str:

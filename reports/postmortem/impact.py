@@ -7,9 +7,10 @@ from functools import reduce
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.history.downtime import DOWN, Gap
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.wording.times import duration_text
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-from reports.formatting import duration_text, list_text
+from reports.formatting import list_text
 from reports.no_failure import has_logs
 from reports.postmortem.subject import Subject
 

@@ -76,7 +76,7 @@ class Subject:
         """The other errors of the same time."""
         return [entry for entry in self._errors if entry.time is None or self.covers(microseconds(entry.time))]
 
-    @property
+    @cached_property
     def origin(self) -> Finding | None:
         """The other error that the headline gives as its cause."""
         place = self.finding.claim.caused_by if self.finding else None

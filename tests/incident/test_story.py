@@ -88,13 +88,13 @@ def test_what_leads_to_what_goes_before_it_where_a_log_has_no_fractions():
     ]
 
 
-def test_a_node_that_was_fenced_once_and_then_could_not_be_is_told_as_not_fenced():
+def test_a_fencing_that_worked_is_told_apart_from_later_ones_that_failed():
     tries = [(0, "OK", "node01"), (30, "No such device", None), (40, "No such device", None)]
     events = [
         event(second, "x", kind="fencing-result", node="node02", status=status, value=by, line=1 + second)
         for second, status, by in tries
     ]
-    assert story_of(events) == ["node02 could not be fenced (2 attempts)"]
+    assert story_of(events) == ["node02 was fenced by node01", "node02 could not be fenced (2 attempts)"]
 
 
 def test_what_one_file_tells_within_a_second_stays_in_its_order():

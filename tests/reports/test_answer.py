@@ -11,10 +11,10 @@ import pytest
 from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.incident.wording.times import duration_text
 from reports import markdown, terminal
 from reports.answer import Clock, answer_of
 from reports.build_report import build_report
-from reports.formatting import duration_text
 from reports.html.page import render
 from tests.reports.incidents import BEGIN, BEGIN_US, NO_ROUTE, VERSION, event, incident, log, nic_none
 

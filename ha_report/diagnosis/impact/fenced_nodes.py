@@ -7,11 +7,10 @@ from ha_report.incident.configuration_lookups import parents_of, properties_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.boot_ends import boot_after
-from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import may_still_run
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source, base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure
@@ -19,7 +18,6 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import clock, listed, some
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 # Rules say for these what the cluster did next, also where no line of the scheduler gives the reason.
@@ -46,35 +44,6 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
     is_accounted_for = departure.back_us or boot_after(incident, departure) or is_node_up(incident, departure.node)
     if departure.kind == "lost" and not is_accounted_for:
         yield Phrase("If it is only cut off, it may still be running its resources.")
-
-
-def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], list[Source]]:
-    """Return sentences on the resources that ran on the node, with the lines that prove them."""
-    gaps = downtime_after_leaving(incident, departure.node, departure.time_us)
-    back = [gap for gap in gaps if gap.end_us is not None]
-    never = [gap.resource for gap in gaps if gap.end_us is None]
-    sentences: list[str] = []
-    if back:
-        longest = max((gap.end_us or 0) - gap.begin_us for gap in back) / SECOND
-        sentences.append(
-            Phrase.counted(
-                "{resources} started on another node after {longest} s of downtime.",
-                "{resources} had up to {longest} s of downtime, then started on another node.",
-                len(back),
-                resources=listed(gap.resource for gap in back),
-                longest=f"{longest:.1f}",
-            )
-        )
-    if never:
-        sentences.append(
-            Phrase.counted(
-                "{resources} was not started elsewhere.",
-                "{resources} were not started elsewhere.",
-                len(never),
-                resources=listed(never),
-            )
-        )
-    return sentences, [gap.ended_by for gap in back if gap.ended_by is not None][:1]
 
 
 class ClusterResponse(NamedTuple):
@@ -161,8 +130,11 @@ def blocked_or_fenced(incident: Incident, failure: Failure) -> tuple[Part, ...]:
 
 def _is_blocked(incident: Incident, failure: Failure) -> bool:
     names = {failure.resource, *(parent.id for parent in parents_of(incident, failure.resource))}
-    shown = any(
-        base_name(instance.id) in names and (instance.blocked or (instance.failed and instance.managed is False))
-        for instance in incident.resources
-    )
-    return shown or (failure.has_result and fencing_is_off(incident))
+    is_shown = not _shown_as_blocked(incident).isdisjoint(names)
+    return is_shown or (failure.has_result and fencing_is_off(incident))
+
+
+@per_incident
+def _shown_as_blocked(incident: Incident) -> set[str]:
+    blocked = (state for state in incident.resources if state.blocked or (state.failed and state.managed is False))
+    return {base_name(state.id) for state in blocked}

@@ -11,8 +11,8 @@ from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import lines_between, words_of
-from ha_report.incident.nodes.lost_nodes import LONGEST_TOKEN
 from ha_report.incident.phrases import clock
+from ha_report.incident.tolerances import LONGEST_TOKEN
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

@@ -24,7 +24,7 @@ from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures_of_resource
 from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.translation import Phrase
@@ -92,7 +92,7 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
 @per_incident
 def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
     """Return for each node the last failure of a resource, if that lasts."""
-    last_ones = {failure.node: failure for failure in failures(incident) if failure.resource == resource}
+    last_ones = {failure.node: failure for failure in failures_of_resource(incident, resource)}
     return {node: trouble for node, last in last_ones.items() if (trouble := troubles.of_failure(incident, last)).lasts}
 
 

@@ -17,12 +17,11 @@ from ha_report.incident.changes.change import (
     Change,
 )
 from ha_report.incident.changes.machines import node_changes
-from ha_report.incident.changes.revisions import saved_configurations
 from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.overtaken import end_of_set_up
 from ha_report.incident.history.stays import placement
+from ha_report.incident.history.switches import configuration_changes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.times import SECOND
 
@@ -37,7 +36,7 @@ _MOST_ASKED = 20  # commands before a change
 @per_incident
 def changes_of(incident: Incident) -> tuple[Change, ...]:
     """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
-    configured, first_resources_us = _of_configuration(incident)
+    configured, first_resources_us = configuration_changes(incident)
     edited = {change.subject: change.time_us for change in configured if change.kind == CONSTRAINT}
     dates = [change for change in passed_dates(incident) if change.time_us > edited.get(change.subject, 0)]
     changes = [*configured, *ticket_changes(incident), *dates, *node_changes(incident)]
@@ -50,14 +49,6 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
         if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
     )
     return tuple(_with_commands(sorted(told, key=lambda change: change.time_us)))
-
-
-def _of_configuration(incident: Incident) -> tuple[list[Change], int | None]:
-    if not events_of(incident, "cib-diff") and len(saved_configurations(incident)) <= 1:
-        return [], None
-    from ha_report.incident.changes.configuration import followed  # noqa: PLC0415 - a paste needs none of it
-
-    return followed(incident)
 
 
 def _begin_us(incident: Incident) -> int:

@@ -21,18 +21,22 @@ from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Panic
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    DUMP_SAVED,
+    EARLIEST_JOIN,
+    LAST_LINES,
+    LONGEST_SHUTDOWN,
+    LONGEST_TOKEN,
+    ROUNDING,
+    SHUTDOWN_ANNOUNCED,
+    SHUTDOWN_AT_ONCE,
+    SHUTDOWN_SCHEDULED,
+)
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_CLOCKS = 2 * SECOND
-_JOINING = 10 * SECOND  # a node that started its cluster is a member after this time at the earliest
-_NOTICED = 180 * SECOND  # a machine can be up again before its peers report it lost
-_LAST_WORDS = 60 * SECOND
-_LONGEST_SHUTDOWN = 1800 * SECOND  # TimeoutStopSec of pacemaker.service
-_AT_ONCE, _SCHEDULED = 60 * SECOND, 24 * 3600 * SECOND  # between a request and the shutdown
-_ANNOUNCED = 5 * SECOND
 _LINES_BEFORE = 200
-_SAVED = 600 * SECOND  # kdump and pstore write a dump within this time of the panic, or of the next boot
 _SHUT_DOWN = when_used(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
 )
@@ -123,12 +127,12 @@ def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
 def boot_after(incident: Incident, departure: Departure) -> Boot | None:
     """Return the first boot of a node that left, if its cluster has not started in between."""
     starts = written_by(incident, departure.node, ("stack-started",))
-    joined = between(starts, departure.time_us - _NOTICED, departure.time_us - _JOINING)
-    since_us = max([departure.time_us - _NOTICED, *(start.time_us or 0 for start in joined)])
+    joined = between(starts, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
+    since_us = max([departure.time_us - LONGEST_TOKEN, departure.since_us, *(start.time_us or 0 for start in joined)])
     boot = next_boot(incident, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
         return None
-    return None if between(starts, departure.time_us, boot.time_us - _CLOCKS) else boot
+    return None if between(starts, departure.time_us, boot.time_us - CLOCKS) else boot
 
 
 def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
@@ -159,26 +163,30 @@ def _is_end_logged(incident: Incident, boot: Boot) -> bool:
     own = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
     journals = (file for file in own if "journal" in file.path or file.path.endswith("boot_ends.txt"))
     last_us = boot.last_us or 0
-    return any((file.first_time_us or 0) - SECOND <= last_us <= (file.last_time_us or 0) for file in journals)
+    return any((file.first_time_us or 0) - ROUNDING <= last_us <= (file.last_time_us or 0) for file in journals)
 
 
 def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
     """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
-    later = next_boot(incident, node, down_us + _NOTICED)
-    until_us = min(down_us + _SAVED, (later.last_us or END_OF_TIME) - _LAST_WORDS if later else END_OF_TIME)
+    later = next_boot(incident, node, down_us + LONGEST_TOKEN)
+    until_us = min(down_us + DUMP_SAVED, (later.last_us or END_OF_TIME) - LAST_LINES if later else END_OF_TIME)
     panics = system_of(incident, node).panics
-    return next((row for row in panics if alive_us - _LAST_WORDS <= (row.saved_us or 0) <= until_us), None)
+    return next((row for row in panics if alive_us - LAST_LINES <= (row.saved_us or 0) <= until_us), None)
 
 
 def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
     if departure is None:
         return None
-    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + _CLOCKS:
+    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCKS:
         return None
-    during = fencings_while_away(incident, departure.time_us - _NOTICED, boot.time_us + _NOTICED)
-    done = (each for each in during if each.node == boot.node and each.done)
-    return next((each for each in done if each.end_us >= (boot.last_us or 0) - _LAST_WORDS), None)
+    during = fencings_while_away(
+        incident,
+        max(departure.time_us - LONGEST_TOKEN, departure.since_us),
+        departure.back_us or boot.time_us + LONGEST_TOKEN,
+    )
+    done = (each for each in during if each.node == boot.node and each.done and not each.by_hand)
+    return next((each for each in done if each.end_us >= (boot.last_us or 0) - LAST_LINES), None)
 
 
 @per_incident
@@ -189,10 +197,10 @@ def _of_sbd(incident: Incident, node: str) -> list[Event]:
 def _last_words_of_sbd(incident: Incident, boot: Boot) -> dict[str, Event]:
     """Return sbd's first line on each trouble, of those that it still reported in the last minute of the log."""
     events = between(_of_sbd(incident, boot.node), boot.previous_us, boot.time_us - 1)
-    recent = between(events, (boot.last_us or boot.time_us - _NOTICED) - _LAST_WORDS, boot.time_us)
+    recent = between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LAST_LINES, boot.time_us)
     said = {name: each for name, regex in _OF_SBD.items() for each in reversed(recent) if regex.search(each.text)}
     if "disk" in said:  # the cluster may have been unhealthy for long, which sbd reports once
-        earlier = between(events, (said["disk"].time_us or 0) - _SAVED, (said["disk"].time_us or 0) - 1)
+        earlier = between(events, (said["disk"].time_us or 0) - DUMP_SAVED, (said["disk"].time_us or 0) - 1)
         if alone := [each for each in earlier if _OF_SBD["quorum"].search(each.text)]:
             said.setdefault("quorum", alone[-1])
         if said.keys() == {"disk"} and any(_OF_SBD["disk"].search(each.text) for each in earlier):
@@ -218,7 +226,7 @@ def _has_shut_down(boot: Boot) -> Source | None:
 
 
 def _request_before(incident: Incident, boot: Boot) -> Request | None:
-    since_us = max(boot.previous_us, (boot.last_us - _LONGEST_SHUTDOWN) if boot.last_us else 0)
+    since_us = max(boot.previous_us, (boot.last_us - LONGEST_SHUTDOWN) if boot.last_us else 0)
     request = shutdown_between(incident, boot.node, since_us, boot.time_us)
     line = _has_shut_down(boot)
     if request is None and line and boot.last_us:
@@ -256,7 +264,7 @@ def _with_bystander(incident: Incident, request: Request, lines: list[tuple[int,
     """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
     for place, (time_us, line) in reversed([*enumerate(lines)]):
         fields, source = incident.fields_of(line.text), Source(line.file, line.line)
-        program, is_near = fields.program or "systemd", time_us >= request.time_us - _ANNOUNCED
+        program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
         if is_near and request.of_machine and _ANNOUNCES.search(fields.message) and not program.startswith(_OF_SYSTEM):
             reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
             is_unit = any(f"Starting {program}.service" in each.text for _, each in lines)
@@ -284,7 +292,7 @@ def _lines_before(incident: Incident, request: Request, booted_us: int) -> Itera
     for second, line in dated:
         time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
         is_own = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
-        if time_us >= max(request.time_us - _AT_ONCE, booted_us) and is_own:
+        if time_us >= max(request.time_us - SHUTDOWN_AT_ONCE, booted_us) and is_own:
             yield time_us, line
 
 
@@ -292,15 +300,16 @@ def _requests(
     incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
-    since_us = max(booted_us, time_us - _SCHEDULED)
-    for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + SECOND):
+    since_us = max(booted_us, time_us - SHUTDOWN_SCHEDULED)
+    for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         at = event.time_us or 0
-        if pattern is _REBOOTS and (at >= time_us - _AT_ONCE or event.value == "reboot-required"):
+        if pattern is _REBOOTS and (at >= time_us - SHUTDOWN_AT_ONCE or event.value == "reboot-required"):
             yield at, _REQUESTERS[event.value or ""], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
-        match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + SECOND else None
+        match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None
         if match and (
-            (row.time_us or 0) >= time_us - _AT_ONCE or (match.groupdict().get("timed") and " -c" not in row.command)
+            (row.time_us or 0) >= time_us - SHUTDOWN_AT_ONCE
+            or (match.groupdict().get("timed") and " -c" not in row.command)
         ):
             command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
             yield row.time_us or 0, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -5,18 +5,19 @@ from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import multi_node_resources, serves
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.history.intentions import REMOVED
-from ha_report.incident.history.last_state import cluster_nodes, is_down_now
-from ha_report.incident.history.model import AWAY, Cause, NodePeriod, Period, Span, State
+from ha_report.incident.history.last_state import is_down_now
+from ha_report.incident.history.model import Cause, Period, Span, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, placement, stays_of
+from ha_report.incident.history.witnesses import is_witnessed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source, base_name
-from ha_report.times import SECOND, utc
+from ha_report.incident.tolerances import PROMPT_START
+from ha_report.times import utc
 
 DOWN, UNSURE = "down", "unsure"
-_NO_ROUND_TRIP = 120 * SECOND  # too short for a resource to move to a node without a log, and back
 
 
 class Gap(NamedTuple):
@@ -50,7 +51,9 @@ def downtime(incident: Incident) -> tuple[Gap, ...]:
         for name, gaps in _gaps(incident).items()
         if name not in many
         for gap in gaps
-        if gap.ran_before and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
+        if gap.ran_before
+        and gap.begin_us != gap.end_us
+        and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
     return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(incident, gap.resource)[0].begin_us)))
 
@@ -73,8 +76,14 @@ def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[Stay], TimeIndex[Gap
     return stays, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
 
 
+@per_incident
 def gaps_of(incident: Incident, resource: str) -> list[Gap]:
     """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
+    return [gap for gap in all_gaps_of(incident, resource) if gap.begin_us != gap.end_us]
+
+
+def all_gaps_of(incident: Incident, resource: str) -> list[Gap]:
+    """Return the gaps of a service, also those that a log in whole seconds gives no length."""
     return _gaps(incident).get(resource, [])
 
 
@@ -115,10 +124,16 @@ def _of_resource(incident: Incident, name: str) -> Iterator[Gap]:
     latest: Stay | None = None  # the stay so far that ends last
     for stay in (*stays, None):
         after = latest.after if latest is not None and latest.has_exact_end else None
-        if after is not None and (stay is None or stay.begin_us > (after.begin_us or 0)):
+        if after is not None and (stay is None or _is_later(stay, after)):
             yield from _gap(incident, after, stay, ran_before=True)
         if stay is not None and (latest is None or (stay.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)):
             latest = stay
+
+
+def _is_later(stay: Stay, after: Period) -> bool:
+    """Say whether a stay began after another had ended; a log in whole seconds gives a quick move one time."""
+    is_stop_and_start = (after.operation, stay.first.operation) == ("stop", "start")
+    return stay.begin_us > (after.begin_us or 0) or (stay.begin_us == after.begin_us and is_stop_and_start)
 
 
 def _first_sign(incident: Incident, name: str, before_us: int) -> Period | None:
@@ -149,37 +164,8 @@ def _gap(incident: Incident, first: Period, stay: Stay | None, *, ran_before: bo
         return
     has_run_on = first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
     if stay.first.is_exact and not (has_run_on and stay.first.operation == "monitor"):
-        kind = DOWN if _is_witnessed(incident, begin_us, stay.begin_us) else UNSURE
+        kind = DOWN if is_witnessed(incident, name, begin_us, stay.begin_us) else UNSURE
         yield Gap(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
-
-
-def _is_witnessed(incident: Incident, begin_us: int, end_us: int) -> bool:
-    """Say whether the logs would show a start on any node: they are those of the DC, or of all nodes that were up."""
-    if end_us - begin_us <= _NO_ROUND_TRIP:
-        return True
-    history = history_of(incident)
-    nodes = cluster_nodes(incident)
-    logged = {node for node in nodes if (history.times.covered_until(node, begin_us) or 0) >= end_us}
-    away = {node for node in nodes if _was_away(incident, node, begin_us, end_us)}
-    always_up = {node for node in logged if not _was_away(incident, node, begin_us, end_us, at_all=True)}
-    if len(logged) == len(nodes) or (always_up and logged | away >= set(nodes)):
-        return True
-    plans = events_of(incident, "transition-calculated", "action-requested")
-    before, after = (between(plans, time_us - _NO_ROUND_TRIP, time_us) for time_us in (begin_us, end_us))
-    return bool(always_up & {plan.writer for plan in before} & {plan.writer for plan in after})
-
-
-def _was_away(incident: Incident, node: str, begin_us: int, end_us: int, *, at_all: bool = False) -> bool:
-    """Say whether a node was no member for all of a time, apart from its edges; with `at_all`, for any of it."""
-    begin_us, end_us = (begin_us, end_us) if at_all else (begin_us + _NO_ROUND_TRIP // 2, end_us - _NO_ROUND_TRIP // 2)
-    away, there = (_periods_of(incident, node, is_away).touches(begin_us, end_us) for is_away in (True, False))
-    return away and (at_all or not there)
-
-
-@per_incident
-def _periods_of(incident: Incident, node: str, is_away: bool) -> TimeIndex[NodePeriod]:
-    periods = (period for period in history_of(incident).nodes.get(node, ()) if (period.state in AWAY) is is_away)
-    return TimeIndex(periods, lambda period: (period.begin_us or 0, period.end_us or END_OF_TIME))
 
 
 def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
@@ -198,7 +184,7 @@ def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[G
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
         has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
-        is_prompt = gap.end_us is not None and end_us - span.end_us <= _NO_ROUND_TRIP and not has_failed
+        is_prompt = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
         is_last = span.end_us >= end_us or is_prompt
         until_us = gap.end_us if is_last else span.end_us
         yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=Cause.REQUEST)

@@ -10,10 +10,9 @@ from ha_report.incident.history.model import Observation, Span, State
 from ha_report.incident.history.statuses import Status, shown_resources, statuses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Revision, Source
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ROUNDING, START_UNDER_WAY
 
 DISABLED, REMOVED = "disabled", "removed"
-_UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled
 
 
 class _Change(NamedTuple):
@@ -46,10 +45,10 @@ def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[s
 def _apply(spans: list[Span], change: _Change) -> None:
     current = spans[-1] if spans and spans[-1].lasts else None
     if current is not None:
-        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < _UNDER_WAY):
+        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < START_UNDER_WAY):
             return
         spans[-1] = current._replace(end_us=min(change.time_us, END_OF_TIME - 1))
-        if current.what == REMOVED and change.time_us - current.begin_us <= SECOND:
+        if current.what == REMOVED and change.time_us - current.begin_us <= ROUNDING:
             spans.pop()  # a resource that moves into a group is deleted and added in one change
     if change.what is not None:
         spans.append(

@@ -19,10 +19,9 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ONE_GATHERING
 
 _DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
-_SAME_END = 60 * SECOND  # between the ends of the logs of one collection
 
 
 class Whereabouts(NamedTuple):
@@ -117,7 +116,7 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
             node in view.members and (view.node == node or view.is_after(last.begin_us))
             for view in last_views(incident)
         )
-        return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - _SAME_END) or None
+        return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - ONE_GATHERING) or None
     if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too
         return None if fencing_is_off(incident) and not has_stopped_cluster(incident, node) else False
     return False if last.state in _DOWN else last.state == Membership.ONLINE or None

@@ -17,9 +17,8 @@ from ha_report.incident.model import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ONE_GATHERING
 
-_SAME_GATHERING = 60 * SECOND
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 
@@ -38,7 +37,7 @@ def last_status(incident: Incident) -> Status | None:
 
 def _is_quorate_side(status: Status, last: Status) -> bool:
     """Say whether a status has quorum, is of the same time as the last one, and has no member in common with it."""
-    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > _SAME_GATHERING:
+    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_GATHERING:
         return False
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 

@@ -14,6 +14,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
 OF_CONTROLLER = (
@@ -23,8 +24,6 @@ OF_CONTROLLER = (
     "transition-ended",
 )  # logged only by a node that is up
 _BOOT = "stack-started"
-_STEP = 60 * SECOND  # daemons write their lines out of order by less than this
-_SKEW = 3 * SECOND  # the nodes log a new membership within this time of each other
 
 
 class LogTimes:
@@ -44,6 +43,10 @@ class LogTimes:
         spans = self._spans.get(node, [])
         place = bisect_right(spans, time_us, key=lambda span: span[0])
         return spans[place - 1][1] if place and time_us <= spans[place - 1][1] else None
+
+    def spans_of(self, node: str) -> list[tuple[int, int]]:
+        """Return in order the times that the node's own log covers."""
+        return self._spans.get(node, [])
 
     def has_log(self, node: str) -> bool:
         """Say whether any log has lines of the node's controller."""
@@ -67,7 +70,7 @@ def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
         file = files.get(path)
         begin = file.first_time_us if file is not None and file.node == node else None  # a central log has several
         found[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: joined(of_node, _STEP) for node, of_node in found.items()}
+    return {node: joined(of_node, LOG_LINES_APART) for node, of_node in found.items()}
 
 
 def joined(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
@@ -105,9 +108,11 @@ def _before_return(incident: Incident, departure: Departure) -> Iterator[tuple[E
     node, back_us = departure.node, departure.back_us or 0
     if not logged_by(incident, node, departure.time_us, back_us, _BOOT):
         return
-    seen = logged_by(incident, departure.reports[0].writer, back_us - SECOND, back_us + SECOND, "membership")
+    seen = logged_by(incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership")
     rings = {event.value: _time(event) for event in seen if event.value and "Members[" not in event.text}
-    own = logged_by(incident, node, max(departure.time_us, back_us - _STEP), back_us - _SKEW, "membership")
+    own = logged_by(
+        incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
+    )
     if join := next((event for event in own if event.value in rings), None):
         offset_us = rings[join.value or ""] - _time(join)
         offset_us += 0 if _time(join) % SECOND else SECOND  # rounded up: no result is to precede its cause
@@ -122,9 +127,9 @@ def _of_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
         step_us = _time(before) - _time(event)
-        if step_us > _STEP and event.kind == _BOOT:
+        if step_us > LOG_LINES_APART and event.kind == _BOOT:
             yield from _behind(incident, before, events[number:])
-        elif step_us > _STEP and boot is not None and _is_same_run(events[boot:number], event):
+        elif step_us > LOG_LINES_APART and boot is not None and _is_same_run(events[boot:number], event):
             earliest = _time(events[boot - 1]) if boot else 0
             yield from ((early, max(_time(early) - step_us - 1, earliest)) for early in events[boot:number])
             boot = None

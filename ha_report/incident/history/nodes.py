@@ -3,23 +3,26 @@
 The log of a node shows when its cluster started and stopped.  That it was lost is in the logs of other nodes.
 """
 
+from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
-from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
+from ha_report.incident.event_lookups import END_OF_TIME, any_between, between, events_of, time_or_end, written_by
+from ha_report.incident.grouping import in_runs
+from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
-from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.statuses import Status, statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
-from ha_report.times import SECOND
+from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.tolerances import DC_GAP, LAST_LINES, ROUNDING, STATUS_AGE
 
 _THERE = ("member", "active", "up", "online", "standby", "maintenance")  # as peers and the scheduler report a member
 _AFTER_DEPARTURE = {
@@ -32,11 +35,8 @@ _AFTER_DEPARTURE = {
 _ON_EACH_NODE = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
 _UNWATCHED = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 _MODES = ("standby", "maintenance")
-_LAG = 2 * SECOND  # a status can be older than its time by this much
-_LAST_LINES = 60 * SECOND  # daemons write on for a while after the cluster has stopped
-_DC_GAP = 2 * SECOND  # a DC that is unset and set again within this time was the DC throughout
 # How much a sighting proves, in the order in which those of one instant count.
-_LOGGED, _BACK, _MEMBER, _WRITES, _SHOWN, _OWN_OUTPUT = range(6)
+_LOGGED, _BACK, _JOINED, _MEMBER, _WRITES, _SHOWN, _OWN_OUTPUT = range(7)
 
 
 class _Sighting(NamedTuple):
@@ -106,7 +106,7 @@ class _Recorder:
     def _begin(self, sighting: _Sighting) -> None:
         periods = self.periods[sighting.node]
         before = periods[-1].state if periods else Membership.UNKNOWN
-        is_exact = sighting.witness in (_LOGGED, _BACK, _MEMBER) and sighting.time_us is not None
+        is_exact = sighting.witness in (_LOGGED, _BACK, _JOINED, _MEMBER) and sighting.time_us is not None
         if sighting.state == Membership.UNCLEAN and before == Membership.UNKNOWN:
             is_exact = False  # the scheduler calls a node unclean that it has never seen
         if periods:
@@ -114,7 +114,9 @@ class _Recorder:
             periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
             if sighting.boot and before not in AWAY:  # nobody saw it go
                 last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
-                last_us = min(last_us + SECOND, sighting.order_us) if sighting.boot.last_us else 0  # it is rounded down
+                last_us = (
+                    min(last_us + ROUNDING, sighting.order_us) if sighting.boot.last_us else 0
+                )  # it is rounded down
                 periods[-1] = periods[-1]._replace(end_us=last_us or sighting.time_us)
         source = Source(sighting.source.file, sighting.source.line) if sighting.source else None
         periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, source))
@@ -136,17 +138,19 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
         return sighting.state
     old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
     if sighting.witness == _SHOWN:
-        stays = (before.is_exact and age_us <= _LAG) or _is_explained_by(old, new)
+        stays = (before.is_exact and age_us <= STATUS_AGE) or _is_explained_by(old, new)
     elif sighting.witness == _WRITES:
-        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > _LAST_LINES
+        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LAST_LINES
         stays = not (has_stopped and _is_own(before, sighting)) and old not in _UNWATCHED
     elif sighting.witness == _OWN_OUTPUT:
         stays = old not in AWAY
-    elif sighting.witness == _MEMBER:
-        has_joined = old == Membership.UNCLEAN and not before.is_exact and age_us > _LAG  # it had not been seen yet
+    elif sighting.witness in (_JOINED, _MEMBER):
+        is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
+        is_reported = sighting.witness == _JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
+        has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
         stays = old in AWAY - _UNWATCHED and not has_joined
     else:
-        is_again = new == Membership.LOST and age_us > _LAST_LINES  # it was back, though no line shows that
+        is_again = new == Membership.LOST and age_us > LAST_LINES  # it was back, though no line shows that
         stays = (_is_explained_by(old, new) and not is_again) or (
             sighting.witness == _BACK and old == Membership.STARTING
         )
@@ -191,7 +195,7 @@ def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         if node and event.kind == "membership":  # where there is only corosync's log
             yield _of_event(event, node, Membership.ONLINE, _MEMBER, event.time_us)
     for file in incident.inputs:
-        if file.node and file.marks_stopped_cluster:
+        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident):  # it never runs one
             yield _Sighting(END_OF_TIME, _SHOWN, None, file.node, Membership.OFFLINE, Source(file.path, 1))
     for view in separate_memberships(incident) or ():
         yield _Sighting(END_OF_TIME, _OWN_OUTPUT, None, view.node, Membership.CUT_OFF, view.seen.source)
@@ -200,7 +204,8 @@ def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
 def _by_others(incident: Incident) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-state", "online-status"):
         if event.node and event.value in _THERE:
-            yield _of_event(event, event.node, Membership.ONLINE, _MEMBER, event.time_us)
+            has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
+            yield _of_event(event, event.node, Membership.ONLINE, _JOINED if has_joined else _MEMBER, event.time_us)
         elif event.node and event.time_us is None and event.value in ("lost", "dead"):
             yield _of_event(event, event.node, Membership.LOST, _LOGGED, None)
     for left in departures_from_cluster(incident):
@@ -212,13 +217,22 @@ def _by_others(incident: Incident) -> Iterator[_Sighting]:
 def _by_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-unclean"):
         if event.node and event.time_us is not None:
-            alone = between(events_of(incident, "no-quorum"), event.time_us - SECOND, event.time_us + SECOND)
-            if any(each.writer == event.writer for each in alone) and times.covers(event.node, event.time_us):
-                continue  # the node's own log knows better than a partition without quorum
+            alone = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
+            is_one_view = any(each.writer == event.writer for each in alone) or _has_not_met(incident, event)
+            if is_one_view and times.covers(event.node, event.time_us):
+                continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _of_event(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
         if fencing.done:
             yield _of_event(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
+
+
+def _has_not_met(incident: Incident, event: Event) -> bool:
+    """Say whether the writer of a line has not seen the node that it names since it started."""
+    own = written_by(incident, event.writer or "", ("node-state", "stack-started"))
+    earlier = (own[place] for place in reversed(range(bisect_right(own, event.time_us or 0, key=time_or_end))))
+    last = next((each for each in earlier if each.kind == "stack-started" or each.node == event.node), None)
+    return last is not None and last.kind == "stack-started"
 
 
 def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
@@ -226,12 +240,19 @@ def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         members = {node for node, text in status.node_states.items() if text.startswith(MEMBER)}
         cut_off = _cut_off_among(incident, members, status.order_us)
         for node, text in status.node_states.items():
+            if node in members and node in remote_nodes(incident) and _is_connecting(status, node):
+                continue
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
             # The node's own log shows that better than a scheduler input, or a status from before the first election.
             is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
             is_joining = state != Membership.ONLINE and is_early and times.covers(node, status.order_us)
             if state and not is_joining:
                 yield _Sighting(status.order_us, _SHOWN, status.time_us, node, state, status.source)
+
+
+def _is_connecting(status: Status, node: str) -> bool:
+    """Say whether a status has a remote node as online only because the cluster tries to reach it."""
+    return any(row.id == node and row.role in ("Starting", "Stopped") for row in status.snapshot.resources)
 
 
 def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[str]:
@@ -307,8 +328,13 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
             spans[-1] = spans[-1]._replace(end_us=END_OF_TIME if source else time_us)
         elif source:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
-    sources = {span.begin_us: span.source for span in reversed(spans)}
-    return [Span(begin, end, "dc", sources[begin]) for begin, end in joined((span[:2] for span in spans), _DC_GAP)]
+    others = [event.time_us or 0 for event in events_of(incident, "dc-set") if event.node != node]
+
+    def is_same_term(run: list[Span], span: Span) -> bool:
+        gap_us = span.begin_us - run[-1].end_us
+        return gap_us <= ROUNDING or (gap_us <= DC_GAP and not any_between(others, run[-1].end_us, span.begin_us))
+
+    return [run[0]._replace(end_us=run[-1].end_us) for run in in_runs(spans, is_same_term)]
 
 
 def _makes_dc(event: Event, node: str) -> bool:

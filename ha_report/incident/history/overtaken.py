@@ -11,10 +11,8 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, Source, base_name
-from ha_report.times import SECOND, microseconds
-
-_WORKED_ON = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message
-_SHUTDOWN = 60 * SECOND  # between the end of a DC's controller and that of its node
+from ha_report.incident.tolerances import LAST_LINES, TRANSITION_ANSWERS
+from ha_report.times import microseconds
 
 
 class _Recoveries(NamedTuple):
@@ -56,7 +54,7 @@ def is_node_accounted_for(incident: Incident, event: Event) -> bool:
         return False
     if is_about_unnamed_dc(event):
         ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
-        return any(abs((end.begin_us or 0) - event.time_us) <= _SHUTDOWN for end in ends)
+        return any(abs((end.begin_us or 0) - event.time_us) <= LAST_LINES for end in ends)
     periods = nodes.get(event.node or "") if event.node != event.writer else None
     if not periods:
         return False
@@ -73,7 +71,7 @@ def is_about_unnamed_dc(event: Event) -> bool:
 
 @per_incident
 def _recoveries(incident: Incident) -> _Recoveries:
-    well = [event.time_us - _WORKED_ON for event in events_of(incident, "transition-ended") if event.time_us]
+    well = [event.time_us - TRANSITION_ANSWERS for event in events_of(incident, "transition-ended") if event.time_us]
     if not has_outage(incident):
         well += [snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us]
     last = _Recoveries({}, {}, max(well, default=0))

@@ -34,12 +34,13 @@ from ha_report.incident.history.statuses import (
     statuses,
     with_recorded_begin,
 )
+from ha_report.incident.history.switches import was_in_maintenance
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
-from ha_report.times import SECOND
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.signs_of_life import last_line, silent_since
+from ha_report.incident.tolerances import COLLECTION, DECISION, LONGEST_STOP, ROUNDING, STATUS_AGE
 
-_LAG = 2 * SECOND  # a status can be older than its time by this much
-_COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
 # What a new state of a node means for the resources that ran on it.
 _AFTER_NODE = {
     Membership.SHUT_DOWN: (State.STOPPED, Cause.REQUEST),
@@ -50,8 +51,6 @@ _AFTER_NODE = {
     Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
     Membership.UNKNOWN: (State.UNKNOWN, None),
 }
-_LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
-_AT_ONCE = 3 * SECOND  # from a change of the configuration to the scheduler's decision
 _SHUTDOWNS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
 _DEPENDS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
 _ENDING = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
@@ -111,16 +110,25 @@ def _evidence(
     listed_us = {status.snapshot.file: status.order_us for status in reversed(shown)}  # what it lists is older
     for result in results:
         yield result.time_us or listed_us.get(result.source.file if result.source else "", last_us), 0, result
+    lost = {(left.node, left.time_us): left for left in departures(incident) if left.kind in ("lost", "fenced")}
     for periods in nodes.values():
         for before, period in zip([None, *periods], periods, strict=False):
             # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
             begin_us = (before.end_us if before and period.state == Membership.BOOTED else None) or period.begin_us
+            if left := lost.get((period.node, period.begin_us or 0)):
+                begin_us = _stopped_answering_us(incident, left)
             yield from [(begin_us, 1, period._replace(begin_us=begin_us))] if period.is_exact and begin_us else ()
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, _Removal(name, span, begins=True)
             yield from () if span.lasts else [(span.end_us, -1, _Removal(name, span, begins=False))]
     yield from ((status.order_us, 3, status) for status in shown)
+
+
+def _stopped_answering_us(incident: Incident, left: Departure) -> int:
+    """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
+    last = last_line(incident, left.node, left.time_us)
+    return min(max(silent_since(incident, left), (last.time_us or 0) + 1 if last else 0), left.time_us)
 
 
 class _Causes:
@@ -137,13 +145,13 @@ class _Causes:
 
     def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> Cause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
-        begin_us = max(running_since_us, time_us - _LONGEST_STOP)
+        begin_us = max(running_since_us, time_us - LONGEST_STOP)
         indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
         if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
             return Cause.REQUEST
         if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
             return Cause.REQUEST
-        plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - SECOND, time_us)
+        plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
         plan = next((plan for plan in reversed(plans) if plan.operation in _ENDING), None)
         return None if plan is None else self._of_plan(plan)
 
@@ -153,7 +161,7 @@ class _Causes:
             return Cause.FAILURE
         if (plan.reason or "").startswith(_DEPENDS):
             return Cause.DEPENDENCY
-        changes = between(events_of(self._incident, "cib-changed"), time_us - _AT_ONCE, time_us)
+        changes = between(events_of(self._incident, "cib-changed"), time_us - DECISION, time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return Cause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else Cause.PLACEMENT
@@ -168,6 +176,7 @@ class _Recorder:
 
     def __init__(self, incident: Incident, times: LogTimes, causes: _Causes) -> None:
         self.periods: dict[str, dict[str, list[Period]]] = {}
+        self._incident = incident
         self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
         self._status_files = {snapshot.file for snapshot in incident.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
@@ -204,12 +213,15 @@ class _Recorder:
         for node, periods in self.periods[result.resource].items():
             is_older = periods[-1].state in RUNS and (periods[-1].confirmed_us or 0) < time_us
             logged_us = self._times.covered_until(node, periods[-1].confirmed_us or 0) or 0
-            if is_older and logged_us + _COLLECTION < time_us and not self._times.covers(node, time_us):
+            if is_older and logged_us + COLLECTION < time_us and not self._times.covers(node, time_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:
         if period.state in _AFTER_NODE:
             state, cause = _AFTER_NODE[period.state]
+            is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
+            if is_orderly and self._active[period.node] and was_in_maintenance(self._incident, period.begin_us or 0):
+                state, cause = State.POSSIBLY_RUNNING, None  # the cluster stops nothing then
             for name in list(self._active[period.node]):
                 before = self.periods[name][period.node][-1]
                 is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)
@@ -255,7 +267,8 @@ class _Recorder:
             return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last(observation.resource, observation.node)
         if before is not None and before.state == observation.state:
-            self._observe(observation)
+            is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == Cause.LOST_NODE
+            self._observe(observation._replace(role=before.role) if is_lost else observation)
         elif before is None or not self._is_outdated(status, before, observation):
             after_us = (before.confirmed_us or 0) if before else 0
             self._observe(with_recorded_begin(status, observation, after_us))
@@ -267,8 +280,10 @@ class _Recorder:
         if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNS:
             return False
         if before.source is not None and before.source.file in self._status_files:
-            return False
-        if status.time_us - (before.begin_us or 0) <= _LAG:
+            has_later_record = with_recorded_begin(status, observation, (before.begin_us or 0) + ROUNDING).is_exact
+            is_of_another = before.source.file != status.snapshot.file
+            return is_of_another and status.time_us - (before.begin_us or 0) <= STATUS_AGE and not has_later_record
+        if status.time_us - (before.begin_us or 0) <= STATUS_AGE:
             return True
         is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
         return status.is_cib and is_logged and self._times.covers(before.node, status.time_us)

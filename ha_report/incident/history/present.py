@@ -22,12 +22,11 @@ from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.system_facts import UnitFile
-from ha_report.times import SECOND, microseconds
+from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_CATCHES_UP
+from ha_report.times import microseconds
 
 _NO_COUNT = ("0", "(unset)", "(null)")
 _LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
-_STARTUP = 300 * SECOND  # from the start of the kernel to that of the cluster
-_LAG = 5 * SECOND  # until a status shows a result, or that a node has left
 
 
 def may_still_run(incident: Incident, failure: Failure) -> bool:
@@ -48,7 +47,7 @@ def is_forgotten(incident: Incident, failure: Failure) -> bool:
     if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
         return True
     listed_us, listed = _last_records(incident, failure.node)
-    return listed_us > since_us + _LAG and failure.resource not in listed
+    return listed_us > since_us + STATUS_CATCHES_UP and failure.resource not in listed
 
 
 @per_incident
@@ -74,7 +73,7 @@ def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[
     is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
     if status is None or status.time_us is None or not is_whole:
         return 0, frozenset()
-    files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - _LAG}
+    files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - STATUS_CATCHES_UP}
     failed = [each for each in incident.failed_operations if any(source.file in files for source in each.sources)]
     records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
     return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
@@ -111,7 +110,7 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
     periods = history_of(incident).nodes.get(node or "")
     if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
         return None
-    is_shown = status is not None and node in status.node_states and (status.time_us or 0) > time_us + _LAG
+    is_shown = status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_CATCHES_UP
     return periods[-1] if is_shown or (periods[-1].begin_us or 0) > time_us else None
 
 
@@ -166,7 +165,7 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
     is_shown = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
     is_last = bool(periods) and periods[-1].state == Membership.BOOTED
     is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
-    return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + _STARTUP)
+    return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
 
 
 def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:

@@ -14,7 +14,8 @@ from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation,
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
-from ha_report.times import SECOND, microseconds
+from ha_report.incident.tolerances import ROUNDING, WRONG_CLOCKS, ZONES
+from ha_report.times import microseconds
 
 AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
     "start": (State.RUNNING, "Started"),
@@ -42,8 +43,6 @@ _TELLING = frozenset({*AFTER_SUCCESS, "asyncmon"})
 _ENDING = ("stop", "demote", "migrate_to")
 _ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
 _WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
-_LAG = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
-_ZONES = 15 * 3600 * SECOND  # the same, if their zones differ
 
 
 def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
@@ -112,13 +111,24 @@ class _Logged:
         self.sources = {Source(event.file, event.line) for event in results}
         self.places = {(base_name(event.resource or ""), event.node) for event in results}
         self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
+            if event.rc != OcfRc.OK and event.time_us:
+                self._failures[base_name(event.resource or ""), event.node, event.operation].append(event.time_us)
             for call in {None, event.call}:
                 self._times[self._key(event, call)].append(event.time_us or 0)
 
     def has(self, event: Event) -> bool:
         """Say whether the node's own log has the result that another line reports."""
-        return self._is_near(event, None, _LAG) or (event.call is not None and self._is_near(event, event.call, _ZONES))
+        return self._is_near(event, None, WRONG_CLOCKS) or (
+            event.call is not None and self._is_near(event, event.call, ZONES)
+        )
+
+    def has_in_second_of(self, failed: FailedOperation) -> bool:
+        """Say whether the node's own log has a failure of that operation in the second that a record gives."""
+        times = self._failures.get((base_name(failed.resource), failed.node, failed.operation), [])
+        time_us = failed.time and microseconds(failed.time)
+        return bool(time_us and any_between(times, time_us, time_us + ROUNDING - 1))
 
     def _is_near(self, event: Event, call: int | None, reach_us: int) -> bool:
         times, time_us = self._times.get(self._key(event, call), []), event.time_us or 0
@@ -132,6 +142,8 @@ class _Logged:
 def _is_news(failed: FailedOperation, logged: _Logged) -> bool:
     """Say whether a failure adds to the node's own log; without call and time it may be an old one that the scheduler repeats."""
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
+        return False
+    if logged.has_in_second_of(failed):  # the log has it to the fraction, and so in the right order
         return False
     is_dated = failed.time is not None and failed.call is not None
     return is_dated or (base_name(failed.resource), failed.node) not in logged.places
@@ -156,6 +168,8 @@ def _confirmed(incident: Incident) -> Iterator[Event]:
             ended = [pending.pop(key) for key in list(pending) if _ends(event, key)]
             if event.kind == "transition-ended" and event.status in _WITHOUT_PENDING:
                 yield from (_succeeded(request, event) for request in ended)
+            elif event.kind == "node-state":  # it may have been carried out before the node was lost
+                yield from (request for request in ended if request.operation == "start")
     yield from (request for request in pending.values() if request.operation not in _ENDING)  # it may be under way
 
 

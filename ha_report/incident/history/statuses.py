@@ -23,9 +23,9 @@ from ha_report.incident.model import (
 )
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import View, last_views
+from ha_report.incident.tolerances import INPUT_SAVED, ROUNDING, ZONE_STEP, ZONES
 from ha_report.times import SECOND
 
-_ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 _BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
 
 
@@ -99,8 +99,7 @@ def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Ma
 
 def _is_same_instant(logged_us: int, taken_us: int) -> bool:
     """Say whether two times are of one moment, be it in two zones."""
-    quarter = 900 * SECOND
-    return abs(logged_us - taken_us) <= _ZONES and (logged_us - taken_us) % quarter <= 5 * SECOND
+    return abs(logged_us - taken_us) <= ZONES and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
 
 
 def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> Status:
@@ -180,7 +179,7 @@ def with_recorded_begin(status: Status, observation: Observation, after_us: int)
     action = status.snapshot.last_actions.get((observation.resource, observation.node))
     if action is None or AFTER_SUCCESS[action.operation][0] != observation.state:
         return observation
-    if not after_us - SECOND < action.time_us <= status.order_us:
+    if not after_us - ROUNDING < action.time_us <= status.order_us:
         return observation
     return observation._replace(
         time_us=max(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True

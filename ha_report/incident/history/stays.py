@@ -13,9 +13,8 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.times import SECOND, utc
-
-_AT_ONCE = SECOND  # the cluster usually stops a failed resource within this time, which settles it
+from ha_report.incident.tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.times import utc
 
 
 class Stay(NamedTuple):
@@ -128,7 +127,7 @@ def _overlapping(stays: list[Stay]) -> Iterator[tuple[Stay, Stay]]:
 def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[Stay, Stay], ...]:
     """Return what ran on both sides of a partition."""
     pairs = doubles(incident)
-    first = bisect_left(pairs, partition.begin_us - SECOND, key=_begin_of_double)
+    first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_begin_of_double)
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_begin_of_double)]
 
 
@@ -139,5 +138,5 @@ def doubtful_periods(incident: Incident) -> Iterator[Period]:
             for period, after in zip(periods, [*periods[1:], None], strict=True):
                 is_doubt = period.state == State.POSSIBLY_RUNNING and period.cause == Cause.FAILURE and period.is_exact
                 length_us = (period.end_us or 0) - (period.begin_us or 0)
-                if is_doubt and (after is None or (after.is_exact and length_us > _AT_ONCE)):
+                if is_doubt and (after is None or (after.is_exact and length_us > STOP_AFTER_FAILURE)):
                     yield period

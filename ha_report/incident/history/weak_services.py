@@ -18,10 +18,10 @@ from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.model import RUNS, Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
+from ha_report.incident.tolerances import FLAPPING
 from ha_report.times import SECOND
 
 _FEWEST = 3  # failures in a row that are flapping
-_LONGEST_RUN = 600 * SECOND  # between two of them
 _MISSED = 3  # it has ended after this many of its intervals without a failure
 
 
@@ -97,7 +97,7 @@ def _flapping(incident: Incident, name: str) -> Flapping | None:
         if period.cause == Cause.FAILURE and period.operation == "monitor" and period.begin_us
     )
     first = len(times) - 1
-    while first > 0 and times[first] - times[first - 1] <= _LONGEST_RUN:
+    while first > 0 and times[first] - times[first - 1] <= FLAPPING:
         first -= 1
     run = times[first:]
     if len(run) < _FEWEST or run[-1] - run[0] < _FEWEST * SECOND:  # instances of a clone can fail together

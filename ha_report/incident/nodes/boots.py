@@ -16,10 +16,9 @@ from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import ListedBoot, SystemFacts
+from ha_report.incident.tolerances import KERNEL_REPLAYED, ROUNDING, SAME_BOOT
 from ha_report.times import SECOND
 
-_SAME_BOOT = 120 * SECOND  # dmesg, wtmp, the journal and a syslog date the start of the kernel differently
-_REPLAYED = 20 * SECOND  # a log can get the kernel's first messages twice
 _BEFORE_BANNER_S = 5  # a logger writes its own start, and the kernel some lines, before the kernel's version
 _TAIL = 120  # lines
 _HOUR_S = 3600
@@ -59,7 +58,7 @@ def without_pacemaker_since(incident: Incident, node: str) -> float:
     """Return when a machine last booted, if its log shows that only corosync has started since; else infinity."""
     if not (boots := boots_by_node(incident).get(node)):
         return inf
-    boot_us = boots[-1].time_us - SECOND
+    boot_us = boots[-1].time_us - ROUNDING
     own = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
     programs = {event.program for event in between(own, boot_us, END_OF_TIME)}
     return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in own) else inf
@@ -91,9 +90,9 @@ def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator
         marks += between(journals, stop.time_us or 0, END_OF_TIME - 1)[:1]
     begin_us, end_us = incident.window_us
     for before, row in zip([None, *listed], listed, strict=False):
-        if (before or kernels) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + _SAME_BOOT:
+        if (before or kernels) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
-            marks += [] if kernels else between(journals, row.first_us, row.first_us + _REPLAYED)[:1]
+            marks += [] if kernels else between(journals, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
     for mark in dict.fromkeys(marks):
         if not _has_wrong_clock(incident, mark):
             yield Boot(node, mark.time_us or 0, Source(mark.file, mark.line), mark.value)
@@ -102,13 +101,13 @@ def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator
 def _has_wrong_clock(incident: Incident, mark: Event) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
     events = written_by(incident, mark.writer or "")
-    place = bisect_left(events, (mark.time_us or 0) + SECOND, key=time_or_end)
+    place = bisect_left(events, (mark.time_us or 0) + ROUNDING, key=time_or_end)
     return any(each.file == mark.file and each.line < mark.line for each in events[place : place + _TAIL])
 
 
 def _is_same_boot(same: list[Boot], start: Boot) -> bool:
     in_file = [each for each in same if each.source.file == start.source.file]
-    reach_us = _SAME_BOOT if not in_file else _REPLAYED if start.kernel else 0
+    reach_us = SAME_BOOT if not in_file else KERNEL_REPLAYED if start.kernel else 0
     return start.time_us - (in_file or same)[0].time_us <= reach_us
 
 

@@ -20,12 +20,9 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import AFTER_SPLIT, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
-_AFTER_SPLIT = 120 * SECOND
-_NOTICED = 15 * SECOND  # the other nodes notice within this time; fencing takes longer
 COROSYNC = "corosync"
-_STOPPED = 300 * SECOND  # an orderly stop of the cluster ends within this time
 _LAYER = when_used("cluster layer|[Cc]orosync|OpenAIS|CPG API")
 _ASKED = ("15", "2", "1")  # signals that ask a process to end
 
@@ -56,8 +53,8 @@ def _ends_of_corosync(incident: Incident) -> Iterator[Event]:
         if at is None or not _LAYER.search(event.value or ""):
             continue
         known, latest[event.writer] = latest.get(event.writer), at
-        stopped = any(stop.writer == event.writer for stop in between(stops, at - _STOPPED, at))
-        if not stopped and (known is None or at - known > _STOPPED):
+        stopped = any(stop.writer == event.writer for stop in between(stops, at - ORDERLY_STOP, at))
+        if not stopped and (known is None or at - known > ORDERLY_STOP):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
 
 
@@ -69,9 +66,9 @@ def stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
     found = {}
     for stop in distinct_events(event for event in stops if event.program == COROSYNC and event.time_us is not None):
         at = stop.time_us or 0
-        lost = [event for event in between(losses, at - SECOND, at + _NOTICED) if event.writer == stop.writer]
-        starts = between(written_by(incident, stop.writer or "", ("stack-started",)), at - _STOPPED, at - SECOND)
-        before = between(stops, max([at - _STOPPED, *(start.time_us or 0 for start in starts)]), at)
+        lost = [event for event in between(losses, at - ROUNDING, at + DEATH_NOTICED) if event.writer == stop.writer]
+        starts = between(written_by(incident, stop.writer or "", ("stack-started",)), at - ORDERLY_STOP, at - ROUNDING)
+        before = between(stops, max([at - ORDERLY_STOP, *(start.time_us or 0 for start in starts)]), at)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
             found[stop] = distinct_events(lost)
     return found
@@ -80,7 +77,7 @@ def stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
 def _has_death(event: Event, died: list[Event]) -> bool:
     """Say whether the node logged a death about when it restarted a daemon."""
     at = event.time_us or 0
-    return any(death.writer == event.writer for death in between(died, at - _NOTICED, at + _NOTICED))
+    return any(death.writer == event.writer for death in between(died, at - DEATH_NOTICED, at + DEATH_NOTICED))
 
 
 def _after_split(incident: Incident, event: Event) -> bool:
@@ -90,7 +87,7 @@ def _after_split(incident: Incident, event: Event) -> bool:
 @per_incident
 def _splits(incident: Incident) -> TimeIndex[Departure]:
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
-    return TimeIndex(cut_off, lambda each: (each.time_us, (each.back_us or each.time_us) + _AFTER_SPLIT))
+    return TimeIndex(cut_off, lambda each: (each.time_us, (each.back_us or each.time_us) + AFTER_SPLIT))
 
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:
@@ -106,7 +103,7 @@ def departures_caused_by(incident: Incident, died: list[Event]) -> Iterator[Depa
 def _causes(died: list[Event], departure: Departure) -> Iterator[Event]:
     """Yield the deaths on a node just before it was lost."""
     noticed = _noticed_us(departure)
-    near = between(died, noticed - _NOTICED, noticed + SECOND) if departure.kind in ("lost", "fenced") else ()
+    near = between(died, noticed - DEATH_NOTICED, noticed + ROUNDING) if departure.kind in ("lost", "fenced") else ()
     return (death for death in near if death.writer == departure.node)
 
 

@@ -9,9 +9,8 @@ from ha_report.incident.event_lookups import LONGEST, between, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import UNIT_REPORTED
 
-_REPORTED_WITHIN = SECOND  # from the executor's look at a unit to the line with the result
 _UNIT = when_used(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
 _OF_THE_CLUSTER = when_used(
     r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
@@ -54,7 +53,7 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
         is_gone = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms
         if is_gone and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
             unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
-            since = between(ends, good_us - _REPORTED_WITHIN * (before.operation == "start"), result.time_us or 0)
+            since = between(ends, good_us - UNIT_REPORTED * (before.operation == "start"), result.time_us or 0)
             own = (
                 end for end in reversed(since) if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
             )

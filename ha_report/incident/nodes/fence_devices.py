@@ -21,6 +21,7 @@ from ha_report.incident.model import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
+from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT
 from ha_report.times import SECOND
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
@@ -33,7 +34,6 @@ _NOISE = when_used(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
     r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second|\bsetlocale: "
 )
-_BEFORE, _AFTER = 90 * SECOND, 15 * SECOND  # of a result, in which the agent's lines are searched
 # Agents that need a living target or a person (cluster-glue): they are meant for tests.
 FOR_TESTS = frozenset({"external/ssh", "ssh", "external/null", "null", "suicide", "meatware", "fence_dummy"})
 # Agents that take a node's access to the disks away, and leave it running (agents/scsi and agents/mpath of fence-agents).
@@ -147,7 +147,7 @@ def statements_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
         related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
     if failure.time_us is None:
         return tuple(related)
-    begin, end = failure.time_us - _BEFORE, failure.time_us + _AFTER
+    begin, end = failure.time_us - AGENT_BEFORE_RESULT, failure.time_us + AGENT_AFTER_RESULT
     near = [event for event in related if event.time_us is None or begin <= event.time_us <= end]
     return tuple(near or related)
 

@@ -1,21 +1,41 @@
 """Attempts to fence a node: which node, with which device, and with what result."""
 
 import re
-from collections.abc import Iterable
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_about
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    TimeIndex,
+    any_between,
+    between,
+    distinct_events,
+    events_of,
+    logged_about,
+)
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import agent_statements
-from ha_report.times import SECOND
+from ha_report.incident.nodes.members_left import times_as_member
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    FENCING_DEVICE,
+    FENCING_PENDING,
+    FENCING_RESULT,
+    FENCING_RETRIES,
+    ONE_MOMENT,
+    ROUNDING,
+)
 
 _GOOD = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
-_APART = 600 * SECOND
-_STILL_PENDING = 60 * SECOND  # a node is fenced even if it came back after the request
+_BY_HAND = "a human"  # the fencer's name for whoever confirms: fenced_handle_manual_confirmation() in fenced_remote.c
+_UNFENCING = "on"
 LISTED = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
 _NO_DEVICE = when_used(r"[Nn]o such device|No fence device")
@@ -26,8 +46,19 @@ _CLIENT = when_used(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P
 _OF_CLUSTER = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
 
 
+class FenceRequest(NamedTuple):
+    """A request to fence a node, with its repeats until the node was fenced or came back."""
+
+    node: str
+    time_us: int
+    last_us: int  # of the last repeat
+    line: Event
+    decision: Event | None  # the scheduler's line with the reason
+    client: str | None  # the program that asked, if that was not the cluster
+
+
 class Fencing(NamedTuple):
-    """All attempts in a row to fence a node."""
+    """The attempts in a row to fence a node.  A success ends them, and so does the return of the node."""
 
     node: str
     begin_us: int
@@ -42,6 +73,9 @@ class Fencing(NamedTuple):
     client: str | None  # the program that requested it, if that was not the cluster: "stonith_admin"
     no_device: bool  # no device was found that could fence the node
     timed_out: bool
+    by_hand: bool = False  # no device fenced it: an administrator confirmed that it is off
+    request: FenceRequest | None = None
+    rejoined_us: int | None = None  # when the node became a member after the last attempt had failed
 
     @property
     def only_listed(self) -> bool:
@@ -61,21 +95,78 @@ def fencings(incident: Incident) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
     # The first of these that has anything on a node counts: a result says most, and logs say more than snapshots.
     sources = (
-        _by_node(events_of(incident, "fencing-result")),
+        _by_node(_results(incident)),
         _told_by_devices(incident),
         {node: events[:1] for node, events in _by_node(events_of(incident, "fencing-impossible")).items()},
-        _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings),
+        _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)),
     )
     by_node: dict[str, list[Event]] = {}
     for source in sources:
         by_node |= {node: events for node, events in source.items() if node not in by_node}
-    found = [_fencing(incident, node, run) for node, events in by_node.items() for run in in_runs(events, _continues)]
+    found = [
+        _fencing(incident, node, run)
+        for node, events in by_node.items()
+        for run in in_runs(events, partial(_continues, incident, node))
+    ]
     return tuple(sorted(found, key=lambda fencing: fencing.begin_us))
+
+
+def is_unfencing(event: Event) -> bool:
+    """Say whether a line is about giving a node access to its storage, as with fence_scsi."""
+    return event.operation == _UNFENCING
+
+
+@per_incident
+def _results(incident: Incident) -> list[Event]:
+    """Return the results of fencing without those of unfencing.  One that names no action is of that beside it."""
+    results = events_of(incident, "fencing-result")
+
+    def is_of_unfencing(result: Event) -> bool:
+        time_us = result.time_us or 0
+        near = () if result.operation else between(results, time_us - ROUNDING, time_us + ROUNDING)
+        return {each.operation for each in (result, *near) if each.node == result.node} - {None} == {_UNFENCING}
+
+    return [result for result in results if not is_of_unfencing(result)] if any(map(is_unfencing, results)) else results
+
+
+@per_incident
+def fence_requests(incident: Incident) -> dict[str, list[FenceRequest]]:
+    """Return the requests to fence each node, in order of time."""
+    return {node: list(_requests(incident, node, lines)) for node, lines in _request_lines(incident).items()}
+
+
+@per_incident
+def _request_lines(incident: Incident) -> dict[str, list[Event]]:
+    return _by_node(event for event in events_of(incident, "fencing-requested") if not is_unfencing(event))
+
+
+@per_incident
+def _request_times(incident: Incident, node: str) -> list[int]:
+    return [event.time_us or 0 for event in _request_lines(incident).get(node, ())]
+
+
+def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[FenceRequest]:
+    results = (event for event in _results(incident) if event.node == node and event.time_us)
+    ends = sorted([*(event.time_us or 0 for event in results if worked(event)), *times_as_member(incident, node)])
+
+    def is_repeat(run: list[Event], line: Event) -> bool:
+        last_us, time_us = run[-1].time_us or 0, line.time_us or 0
+        has_ended = time_us - last_us > ROUNDING and any_between(ends, last_us + 1, time_us)
+        return time_us - last_us <= FENCING_RETRIES and not has_ended
+
+    for run in in_runs(lines, is_repeat):
+        time_us = run[0].time_us or 0
+        decisions = logged_about(incident, node, time_us - FENCING_PENDING, time_us + ROUNDING, "fencing-scheduled")
+        since = [each for each in decisions if not any_between(ends, (each.time_us or 0) + ROUNDING, time_us - 1)]
+        decision = next((each for each in reversed(since) if each.reason), None)
+        clients = {each.reason.partition(".")[0] for each in run if each.reason and "wants to fence" in each.text}
+        client = min(clients) if clients and clients.isdisjoint(_OF_CLUSTER) else None
+        yield FenceRequest(node, time_us, run[-1].time_us or 0, run[0], decision, client)
 
 
 def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
     """Return the attempts to fence any node during an absence; later ones belong to another incident."""
-    return _by_time(incident).touching(left_us, END_OF_TIME if back_us is None else back_us + _STILL_PENDING)
+    return _by_time(incident).touching(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
 
 
 @per_incident
@@ -99,43 +190,111 @@ def _by_node(events: Iterable[Event]) -> dict[str, list[Event]]:
     return grouped(timed, lambda event: event.node or "")
 
 
-def _continues(run: list[Event], event: Event) -> bool:
-    return (event.time_us or 0) - (run[-1].time_us or 0) <= _APART
+def _continues(incident: Incident, node: str, run: list[Event], event: Event) -> bool:
+    """Say whether a result belongs to the attempts before it: the node was not back, nor asked for again after a success."""
+    last_us, time_us = run[-1].time_us or 0, event.time_us or 0
+    if time_us - last_us <= ROUNDING:
+        return True
+    if time_us - last_us > FENCING_RETRIES:
+        return False
+    is_back = any_between(times_as_member(incident, node), last_us + ROUNDING, time_us - ROUNDING)
+    if not _has_worked(run):
+        return not is_back
+    requests = _request_times(incident, node)
+    is_new = any_between(requests, last_us + 1, time_us) if requests else not worked(event)
+    return not (is_new or is_back) or time_us - last_us <= ONE_MOMENT
+
+
+def _has_worked(run: list[Event]) -> bool:
+    """Say whether the attempts ended in a success; another request can report its failure in the same moment."""
+    end_us = run[-1].time_us or 0
+    return any(map(worked, between(run, end_us - ONE_MOMENT, end_us)))
 
 
 def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
+    successes = [event for event in run if worked(event)]
+    if successes:  # a failure after them only reports a request that the success had made needless
+        run = between(run, 0, successes[-1].time_us or 0)
     begin, end = run[0].time_us or 0, run[-1].time_us or 0
-    near = between(events_of(incident, "fencing-device-result"), begin - 120 * SECOND, end + 5 * SECOND)
+    request = _request_of(incident, node, begin)
+    since_us = max(begin - FENCING_DEVICE, request.time_us - ROUNDING if request else 0)
+    near = between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT)
     devices = [event for event in distinct_events(near) if event.node == node]
-    bad = [event for event in devices if not _device_worked(event)]
+    bad = [event for event in devices if not device_worked(event)]
     said = agent_statements(incident)
-    words = [*between(said, begin - 120 * SECOND, end + SECOND), *between(said, END_OF_TIME, END_OF_TIME)]
+    words = [*between(said, begin - FENCING_DEVICE, end + ROUNDING), *between(said, END_OF_TIME, END_OF_TIME)]
     failed = [event for event in run if not worked(event)]
-    times = {round((event.time_us or 0) / SECOND) for event in failed}
-    impossible = logged_about(incident, node, begin - 5 * SECOND, end, "fencing-impossible")
+    impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
-    by_hand = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
-    boot = next_boot(incident, node, end - 120 * SECOND)
-    resets = [each.time_us or 0 for each in devices if _device_worked(each)] if boot and boot.time_us < end else []
-    done_us = next((time_us for time_us in resets if boot and time_us < boot.time_us), end)  # it was confirmed late
+    is_of_client = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
+    done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
+    by_hand = any(_BY_HAND in f"{event.value} {event.reason}" for event in successes)
     return Fencing(
         node=node,
         begin_us=min(begin, done_us),
         end_us=done_us,
-        done=worked(run[-1]) or any(worked(event) and (event.time_us or 0) >= end - 3 * SECOND for event in run),
-        failed_tries=len(times),
-        results=tuple(sorted(run, key=lambda event: (worked(event) != worked(run[-1]), -(event.time_us or 0)))),
+        done=bool(successes),
+        failed_tries=_attempts(failed),
+        results=tuple(sorted(run, key=lambda event: (worked(event) != bool(successes), -(event.time_us or 0)))),
         devices=tuple(dict.fromkeys(event.value for event in (bad or devices) if event.value)),
         device_lines=tuple(bad),
         agent_lines=tuple(sorted(words, key=lambda event: event.kind == "fencing-plugin-failed")),
-        fenced_by=_fenced_by([event for event in run if worked(event)]),
-        client=clients[0]["program"] if by_hand else None,
+        fenced_by=None if by_hand else _fenced_by(successes),
+        client=clients[0]["program"] if is_of_client and not by_hand else None,
         no_device=not bad and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
         timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad)),
+        by_hand=by_hand,
+        request=request,
+        rejoined_us=None if successes else _rejoined_us(incident, node, end),
     )
 
 
-def _device_worked(answer: Event) -> bool:
+def _reset_us(incident: Incident, node: str, devices: list[Event], since_us: int, result_us: int) -> int | None:
+    """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
+    resets = [each.time_us or 0 for each in devices if device_worked(each) and (each.time_us or 0) < result_us]
+    boot = next_boot(incident, node, max(result_us - FENCING_DEVICE, since_us))
+    if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
+        return resets[0]
+    is_late = resets and result_us - resets[-1] > ROUNDING and follows_new_membership(incident, result_us)
+    return resets[-1] if is_late else None
+
+
+def follows_new_membership(incident: Incident, time_us: int) -> bool:
+    """Say whether a line came with a new membership.  corosync delivers no message while it forms one."""
+    return bool(between(events_of(incident, "membership"), time_us - CLOCKS, time_us))
+
+
+def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest | None:
+    """Return the request that a result answers: the last one before it, unless that had an answer long before."""
+    requests = fence_requests(incident).get(node, [])
+    until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
+    place = bisect_right(requests, until_us, key=lambda request: request.time_us)
+    return requests[place - 1] if place and result_us - requests[place - 1].last_us <= FENCING_RETRIES else None
+
+
+def _rejoined_us(incident: Incident, node: str, result_us: int) -> int | None:
+    """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
+    asked = _request_times(incident, node)
+    place = bisect_right(asked, result_us - ROUNDING)
+    is_recent = place and result_us - asked[place - 1] <= FENCING_DEVICE
+    back_us = _next_as_member(incident, node, asked[place - 1] + ROUNDING if is_recent else result_us)
+    return back_us and max(back_us, result_us)
+
+
+def _next_as_member(incident: Incident, node: str, time_us: int) -> int | None:
+    times = times_as_member(incident, node)
+    place = bisect_right(times, time_us)
+    return times[place] if place < len(times) else None
+
+
+def _attempts(failed: list[Event]) -> int:
+    """Return how many attempts failed: each daemon of each node has its own line on each of them."""
+    counts = Counter((event.writer, event.program, event.value, event.operation) for event in failed)
+    return max(counts.values(), default=0)
+
+
+def device_worked(answer: Event) -> bool:
+    """Say whether the answer of a fence device is a success."""
     return worked(answer) if answer.rc is None else answer.rc == 0
 
 

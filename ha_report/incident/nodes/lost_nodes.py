@@ -23,18 +23,21 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
-from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names
-from ha_report.times import SECOND
+from ha_report.incident.nodes.members_left import GONE, THERE, changes_in, changes_of_members, label_of, node_names
+from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes, states_of_remote
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    DEADTIME,
+    FENCING_RESULT,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    ROUNDING,
+    SHUTDOWN_ESCALATION,
+)
 
-_GONE = ("lost", "dead")
-_THERE = ("member", "active", "up")
 _WITH_OWN_PEERS = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
-_TOGETHER = 60 * SECOND  # between the reports of several nodes and daemons on one departure
-_LONGEST_SHUTDOWN = 1200 * SECOND  # shutdown-escalation
-_SHUT = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
-_ALIVE = 3 * SECOND
-_RECENT = 10 * SECOND
-LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over long distances
 _TO_FENCE = ("fencing-scheduled", "fencing-requested")
 _PROOFS = ("link-lost", "token-lost", *_TO_FENCE)  # the weaker proofs, in the order in which they are quoted
 _NODE_ID = when_used(r"\bnodeid=([1-9]\d*)")
@@ -49,12 +52,19 @@ class Departure(NamedTuple):
     reports: tuple[Event, ...]  # of other nodes, that it left
     proof: tuple[Event, ...]  # of the kind
     back_us: int | None  # when it was seen again
+    since_us: int = 0  # when it had last returned; what is older belongs to an earlier absence
+
+
+class _Going(NamedTuple):
+    reports: list[Event]
+    since_us: int
+    back_us: int | None
 
 
 @per_incident
 def departures(incident: Incident) -> tuple[Departure, ...]:
     """Return the nodes that left the cluster, in order of time."""
-    found = (_departure(incident, events, back) for events, back in _goings(incident))
+    found = (_departure(incident, *going) for going in _goings(incident))
     return tuple(sorted(found, key=lambda departure: departure.time_us))
 
 
@@ -77,29 +87,60 @@ def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
     return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
-def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
-    """Yield the reports on each departure, and when the node was seen again."""
+def _goings(incident: Incident) -> Iterator[_Going]:
+    """Yield the reports on each departure, between the times at which the node joined before and after."""
     by_node: dict[str, list[Event]] = defaultdict(list)
-    reported = distinct_events(events_of(incident, "node-state"))
+    reported = _reported_states(incident)
     for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
         if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
             by_node[event.node].append(event)
     for node, events in by_node.items():
-        starts = written_by(incident, node, ("stack-started",))
-        reports: list[Event] = []
-        for event in events:
-            if event.value in _GONE and _is_of_one_daemon(incident, event, events):
-                continue
-            if event.value in _GONE and "previous=unknown" not in event.text:
-                if reports and _is_another(reports, event, starts):
-                    yield reports, None
-                    reports = []
-                reports.append(event)
-            elif event.value in _THERE and reports and (event.time_us or 0) - (reports[-1].time_us or 0) > SECOND:
-                yield reports, event.time_us
-                reports = []
-        if reports:
-            yield reports, None
+        states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
+        yield from _goings_of(incident, states)
+
+
+def _goings_of(incident: Incident, states: list[Event]) -> Iterator[_Going]:
+    reports: list[Event] = []
+    since_us, is_away = 0, True
+    for event in states:
+        time_us = event.time_us or 0
+        if event.value in GONE and "previous=unknown" in event.text:
+            is_away = True  # it was fenced before it had joined
+        elif event.value in GONE and not _is_of_one_daemon(incident, event, states):
+            if reports and _is_another(incident, reports, event):
+                yield _Going(reports, since_us, None)
+                reports, since_us = [], (reports[-1].time_us or 0) + 1
+            reports.append(event)
+        elif event.value in THERE and reports and _is_back(incident, reports, event):
+            yield _Going(reports, since_us, time_us)
+            reports, since_us, is_away = [], time_us, False
+        elif event.value in THERE and is_away and not reports:
+            since_us, is_away = time_us, False
+    if reports:
+        yield _Going(reports, since_us, None)
+
+
+def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
+    """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
+    time_us = event.time_us or 0
+    if time_us - (reports[-1].time_us or 0) > ROUNDING:
+        return True
+    ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
+    changes = [
+        {state for node_id, state in changes_in(each) if node_id in ids}
+        for each in logged_by(incident, event.writer, time_us - CLOCKS, time_us, "membership")
+    ]
+    later = between(_reported_states(incident), time_us, time_us + ROUNDING)
+    is_last = not any(
+        each.node == event.node and each.value in GONE and all(each.writer != known.writer for known in reports)
+        for each in later
+    )
+    return {"member", "lost"} in changes and is_last
+
+
+@per_incident
+def _reported_states(incident: Incident) -> list[Event]:
+    return distinct_events(events_of(incident, "node-state"))
 
 
 def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) -> bool:
@@ -107,73 +148,98 @@ def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) ->
     if report.program not in _WITH_OWN_PEERS:
         return False
     time_us = report.time_us or 0
-    if between(events_of(incident, "membership"), time_us - _RECENT, time_us + SECOND):
+    if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
         return False
-    near = between(states, time_us - _RECENT, time_us + _TOGETHER)
-    is_alone = all(event.program == report.program for event in near if event.value in _GONE)
-    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in _THERE)
+    near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
+    is_alone = all(event.program == report.program for event in near if event.value in GONE)
+    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in THERE)
     return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
-def _is_another(reports: list[Event], event: Event, starts: list[Event]) -> bool:
-    """Say whether `event` reports a later departure than `reports`: much later, or after the node had started again."""
+def _is_another(incident: Incident, reports: list[Event], event: Event) -> bool:
+    """Say whether `event` reports a later departure than `reports`.
+
+    It is much later, or the node had started again, or it had worked on for another node than those that lost it first.
+    """
     time_us, last_us = event.time_us or 0, reports[-1].time_us or 0
-    has_restarted = time_us - last_us > _TOGETHER and bool(between(starts, last_us, time_us - _RECENT))
-    return has_restarted or time_us - (reports[0].time_us or 0) > _LONGEST_SHUTDOWN
+    if time_us - last_us <= NEW_MEMBERSHIP:
+        return False
+    node, until_us = event.node or "", time_us - NEW_MEMBERSHIP
+    starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
+    has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
+    is_other_view = all(report.writer != event.writer for report in reports)
+    has_worked_on = is_other_view and _has_lost(incident, node, {each.writer for each in reports}, last_us, last_us)
+    return has_restarted or bool(has_worked_on) or time_us - (reports[0].time_us or 0) > SHUTDOWN_ESCALATION
 
 
-def _departure(incident: Incident, events: list[Event], back_us: int | None) -> Departure:
+def _departure(incident: Incident, events: list[Event], since_us: int, back_us: int | None) -> Departure:
     node, reported_us = events[0].node or "", events[0].time_us or 0
-    time_us = _down_unnoticed_us(incident, node, reported_us) or reported_us
+    time_us = _down_unnoticed_us(incident, node, since_us, reported_us) or reported_us
     back_us = None if back_us and back_us >= without_pacemaker_since(incident, node) else back_us
+    left = Departure(node, time_us, "", tuple(events), (), back_us, since_us)
 
     def departure(kind: str, proof: list[Event]) -> Departure:
-        return Departure(node, time_us, kind, tuple(events), tuple(proof), back_us)
+        return left._replace(kind=kind, proof=tuple(proof))
 
-    shutdown = _shutdown(incident, node, time_us)
-    if shutdown and not _was_fenced_meanwhile(incident, node, shutdown[0].time_us or time_us, time_us):
+    shutdown = [] if has_lost_connection(events) else _shutdown(incident, left)
+    if shutdown and not _was_fenced_meanwhile(incident, left, shutdown[0].time_us or time_us):
         return departure("shutdown", shutdown)
     if _left_remotely(incident, events):
         return departure("shutdown", events[:1])
-    alive = _alive(incident, node, time_us, back_us) or _on_other_side(incident, node, time_us, events)
+    alive = _alive(incident, left) or _on_other_side(incident, node, time_us, events)
     if alive and time_us == reported_us:
         return departure("cut off", alive)
-    if fenced := _fenced_alive(incident, node, time_us):
+    if fenced := _fenced_alive(incident, left):
         return departure("fenced", fenced)
-    proof = _unclean(incident, node, events, reported_us)
+    proof = _unclean(incident, left, reported_us)
     return departure("lost" if proof or not _has_left(incident, events) else "left", proof)
 
 
-def _down_unnoticed_us(incident: Incident, node: str, time_us: int) -> int | None:
-    """Return when a machine went down that had booted and started its cluster again before the others missed it."""
-    boot = next_boot(incident, node, time_us - LONGEST_TOKEN)
-    if (
-        boot is None
-        or not boot.last_us
-        or not logged_by(incident, node, boot.time_us - SECOND, time_us, "stack-started")
-    ):
+def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: int) -> int | None:
+    """Return by when a node went down that had started its cluster again before the others missed it."""
+    begin_us = max(since_us, time_us - LONGEST_TOKEN)
+    boot = next_boot(incident, node, begin_us)
+    if boot and boot.last_us:
+        last_us, restart_us = boot.last_us, boot.time_us
+    else:  # it had been a member, so a start of corosync is its second
+        starts = logged_by(incident, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
+        restart_us = next((each.time_us or 0 for each in starts if "Corosync Cluster " in each.text), 0)
+        own = between(written_by(incident, node), since_us, restart_us - ROUNDING)
+        if not own or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
+            return None
+        last_us = own[-1].time_us or 0
+        if logged_about(incident, node, begin_us, restart_us, *_TO_FENCE):
+            return None  # the fencing dates it
+    if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
         return None
-    states = between(events_of(incident, "node-state"), boot.last_us - _ALIVE, time_us - 1)
-    if time_us - boot.last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
+    states = between(events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
+    if time_us - last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
         return None
-    signs = between(events_of(incident, "fencing-device-result", "link-lost"), boot.last_us, boot.time_us - 1)
-    return next((each.time_us for each in signs if each.node in (node, None)), boot.time_us - SECOND)
+    signs = between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
+    return next((each.time_us for each in signs if each.node in (node, None)), restart_us - ROUNDING)
 
 
 def _has_left(incident: Incident, events: list[Event]) -> bool:
     """Say whether corosync reports only that a member left, as it does when a node is shut down."""
     time_us = events[0].time_us or 0
-    near = between(events_of(incident, "membership"), time_us - _RECENT, time_us + _RECENT)
+    near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     writers = {event.writer for event in events}
     return any(event.writer in writers and " left: " in (event.reason or "") for event in near)
 
 
-def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
-    """Return the lines that prove a shutdown of the node since it last started."""
-    starts = logged_by(incident, node, time_us - _LONGEST_SHUTDOWN, time_us, "stack-started")
-    begin, end = max([time_us - _LONGEST_SHUTDOWN, *(start.time_us or 0 for start in starts)]), time_us + _ALIVE
-    restarts = logged_by(incident, node, time_us + 1, time_us + _SHUT, "stack-started")
-    down_us = min([time_us + _SHUT, *(start.time_us or 0 for start in restarts)])
+def _shutdown(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove a shutdown of the node since it last started.
+
+    A node that restarts at once can log its start, in whole seconds, before the others log that it left.
+    """
+    node, time_us = left.node, left.time_us
+    starts = logged_by(incident, node, time_us - SHUTDOWN_ESCALATION, time_us - ROUNDING, "stack-started")
+    begin = max([time_us - SHUTDOWN_ESCALATION, left.since_us - ROUNDING, *(start.time_us or 0 for start in starts)])
+    restarts = logged_by(incident, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
+    down_us = min([time_us + DEADTIME, *(max(start.time_us or 0, time_us) for start in restarts)])
+    end = time_us + ONE_MOMENT
+    if _has_lost(incident, node, {report.writer for report in left.reports}, time_us, time_us):
+        down_us = end = time_us  # it outlived its loss, so a later shutdown is another matter
     events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
     events += (
         event
@@ -189,32 +255,34 @@ def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
     return distinct_events(events)
 
 
-def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us: int) -> bool:
+def _was_fenced_meanwhile(incident: Incident, left: Departure, begin_us: int) -> bool:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
-    return bool(logged_about(incident, node, begin_us - _TOGETHER, time_us + _RECENT, *_TO_FENCE)) and any(
-        fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + LONGEST_TOKEN
-        for fencing in fencings_while_away(incident, begin_us - _TOGETHER, time_us + LONGEST_TOKEN)
+    since_us, until_us = max(begin_us - LOSS_REPORTED, left.since_us), left.time_us + LONGEST_TOKEN
+    return bool(logged_about(incident, left.node, since_us, left.time_us + NEW_MEMBERSHIP, *_TO_FENCE)) and any(
+        fencing.node == left.node and fencing.done and since_us <= fencing.end_us <= until_us
+        for fencing in fencings_while_away(incident, since_us, min(until_us, left.back_us or END_OF_TIME))
     )
 
 
 def _left_remotely(incident: Incident, events: list[Event]) -> bool:
     """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
-    if not any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events):
+    is_remote = any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events)
+    if not (is_remote or events[0].node in remote_nodes(incident)) or has_lost_connection(events):
         return False
     time_us = events[0].time_us or 0
-    kinds = ("remote-node-lost", *_TO_FENCE)
-    return not logged_about(incident, events[0].node, time_us - 2 * _TOGETHER, time_us + _TOGETHER, *kinds)
+    kinds = ("remote-node-lost", "fencing-result", *_TO_FENCE)
+    return not logged_about(incident, events[0].node, time_us - 2 * LOSS_REPORTED, time_us + LOSS_REPORTED, *kinds)
 
 
-def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> list[Event]:
-    """Return the lines that prove that the node kept running: it lost the others, or came back without a restart."""
-    end = (back_us or time_us) + _TOGETHER
-    starts = logged_by(incident, node, time_us + _ALIVE, end, "stack-started")
-    end = min([end, *(start.time_us or 0 for start in starts)])
-    states = logged_by(incident, node, time_us - _TOGETHER, end, "node-state")
-    members = logged_by(incident, node, time_us - _TOGETHER, end, "membership", "node-left-unclean")
-    lost = [event for event in states if event.node != node and event.value in _GONE]
-    lost += [event for event in members if event.kind == "node-left-unclean" or " left: " in (event.reason or "")]
+def _alive(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove that the node kept running: it lost those that lost it, or came back without a restart."""
+    node, time_us = left.node, left.time_us
+    end = (left.back_us or time_us) + LOSS_REPORTED
+    starts = logged_by(incident, node, time_us + 1, end, "stack-started", "booted")
+    end = min([end, *((start.time_us or 0) - 1 for start in starts)])
+    lost = _has_lost(incident, node, {report.writer for report in left.reports}, time_us, min(end, left.back_us or end))
+    resets = (each.end_us for each in _resets(incident, left) if not each.by_hand)
+    end = min([end, *resets])  # after its boot it is its own DC, too, until it joins
     returned = [
         event
         for event in between(events_of(incident, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
@@ -223,43 +291,80 @@ def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> 
     return distinct_events([*lost, *returned])
 
 
+def _resets(incident: Incident, left: Departure) -> list[Fencing]:
+    """Return the successful fencings of a node since it had last joined, up to its return."""
+    since_us = max(left.since_us + ROUNDING, left.time_us - LONGEST_TOKEN)
+    during = fencings_while_away(incident, since_us, left.back_us)
+    return [each for each in during if each.node == left.node and each.done and each.end_us >= since_us]
+
+
+def _has_lost(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[Event]:
+    """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
+    kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
+    names = node_names(incident)
+    lost: list[Event] = []
+    for event in between(written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)):
+        changes = [(event.node, event.value)] if event.kind == "node-state" else []
+        changes += [(names.get(node_id), state) for node_id, state in changes_in(event)]
+        states = {
+            state for name, state in changes if name != node and (name is None or not others.isdisjoint({name, None}))
+        }
+        is_before = (event.time_us or 0) < time_us - ROUNDING
+        if event.kind == "stack-started" and not is_before:
+            break
+        if is_before and (event.kind == "stack-started" or not states.isdisjoint(THERE)):
+            lost = []
+        elif not states.isdisjoint(GONE):
+            lost.append(event)
+    return lost
+
+
 def _on_other_side(incident: Incident, node: str, time_us: int, reports: list[Event]) -> list[Event]:
     """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
     names, strangers = node_names(incident), {None, *(event.writer for event in reports)}
     return [
         event
-        for event in between(events_of(incident, "membership"), time_us - SECOND, time_us + _RECENT)
+        for event in between(events_of(incident, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
         if node in (members := {names.get(each) for each in (event.value or "").split()})
         and event.writer in members - {node}
         and members.isdisjoint(strangers)
     ]
 
 
-def _fenced_alive(incident: Incident, node: str, time_us: int) -> list[Event]:
-    """Return the lines that prove that the node was a member until it was fenced."""
-    if logged_about(incident, node, time_us - _TOGETHER, time_us, "remote-node-lost"):
+def _fenced_alive(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove that the node was a member until it was fenced, or was to be."""
+    node, since_us = left.node, max(left.time_us - LOSS_REPORTED, left.since_us)
+    if logged_about(incident, node, since_us, left.time_us, "remote-node-lost"):
         return []
-    return distinct_events(logged_about(incident, node, time_us - _TOGETHER, time_us - 1, *_TO_FENCE))
+    during = [each for each in fencings_while_away(incident, since_us, left.back_us) if each.node == node]
+    if not any(fencing.done for fencing in during) and (during or events_of(incident, "fencing-result")):
+        return []
+    requests = (each.request for each in _resets(incident, left) if each.end_us <= left.time_us + FENCING_RESULT)
+    pending = [each.line for each in requests if each and each.time_us < since_us]  # from before it joined
+    return distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_TO_FENCE)) or pending
 
 
-def _unclean(incident: Incident, node: str, events: list[Event], time_us: int) -> list[Event]:
+def _unclean(incident: Incident, left: Departure, time_us: int) -> list[Event]:
     """Return the lines that prove that the node was lost without a shutdown.
 
     corosync names nodes by their id, and can lose several at once.
     """
+    node, events = left.node, left.reports
     near = between(
-        events_of(incident, "node-left-unclean", "token-lost", "remote-node-lost"), time_us - _RECENT, time_us + _RECENT
+        events_of(incident, "node-left-unclean", "token-lost", "remote-node-lost"),
+        time_us - NEW_MEMBERSHIP,
+        time_us + NEW_MEMBERSHIP,
     )
     ids = {found[1] for event in events if (found := _NODE_ID.search(event.text))}
     ids |= {node_id for node_id, name in node_names(incident).items() if name == node} | {node.partition(" ")[2]} - {""}
     reports = [event for event in near if not ids or not (failed := _failed_ids(event)) or ids & failed]
     links = [
         event
-        for event in between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
+        for event in between(events_of(incident, "link-lost"), max(time_us - LONGEST_TOKEN, left.since_us), time_us)
         if event.value in ids and event.writer != node
     ]
     last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
-    unexpected = logged_about(incident, node, time_us, time_us + _TOGETHER, *_TO_FENCE)
+    unexpected = logged_about(incident, node, time_us, time_us + LOSS_REPORTED, *_TO_FENCE)
     return sorted(
         distinct_events([*reports, *last_links, *unexpected]),
         key=lambda event: _PROOFS.index(event.kind) if event.kind in _PROOFS else -1,

@@ -8,16 +8,16 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import any_between, between, events_of, written_by
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
+GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = when_used(r"\bleft: ([\d ]+)")
 _JOINED = when_used(r"\bjoined: ([\d ]+)")
 _ID = when_used(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
 _FENCINGS = ("fencing-scheduled", "fencing-requested", "fencing-result")
-_AT_ONCE = 5 * SECOND
-_TOGETHER = 90 * SECOND  # Pacemaker reports the same loss once the new membership is complete
 
 
 def label_of(node_id: str) -> str:
@@ -30,6 +30,20 @@ def name_of(node: str) -> str | None:
     return None if " " in node else node
 
 
+@per_incident
+def times_as_member(incident: Incident, node: str) -> list[int]:
+    """Return in order when other nodes reported that a node had become a member."""
+    reports = _joins(incident).get(node, ())
+    return [event.time_us for event in reports if event.time_us is not None and event.writer != node]
+
+
+@per_incident
+def _joins(incident: Incident) -> dict[str | None, list[Event]]:
+    return grouped(
+        (event for event in events_of(incident, "node-state") if event.value in THERE), lambda event: event.node
+    )
+
+
 def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]:
     """Return the changes of membership that only corosync reports, as "node-state" events.
 
@@ -39,15 +53,17 @@ def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]
     lost = sorted(event.time_us for event in reported if event.time_us is not None)
     found = []
     for event in events_of(incident, "membership", "node-left-unclean"):
-        if event.time_us is not None and not any_between(lost, event.time_us - SECOND, event.time_us + _TOGETHER):
+        if event.time_us is not None and not any_between(
+            lost, event.time_us - ROUNDING, event.time_us + MEMBERSHIP_COMPLETE
+        ):
             found += [
                 event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
-                for node_id, state in _changes(event)
+                for node_id, state in changes_in(event)
             ]
     return found
 
 
-def _changes(event: Event) -> Iterator[tuple[str, str]]:
+def changes_in(event: Event) -> Iterator[tuple[str, str]]:
     """Yield the ids that a line names, and the state that it gives them."""
     if event.kind == "node-left-unclean":
         yield from ((node_id, "lost") for node_id in (event.value or "").split())
@@ -77,17 +93,17 @@ def node_names(incident: Incident) -> dict[str, str]:
 
 def _last_name(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if exactly one fenced node has no id: they are the same node."""
-    ids = {node_id for event in events_of(incident, "membership") for node_id, _ in _changes(event)} - names.keys()
+    ids = {node_id for event in events_of(incident, "membership") for node_id, _ in changes_in(event)} - names.keys()
     fenced = {event.node for event in events_of(incident, *_FENCINGS) if event.node} - set(names.values())
     return {ids.pop(): fenced.pop()} if len(ids) == len(fenced) == 1 else {}
 
 
 def _lost_at_once(event: Event, states: list[Event]) -> dict[str, str]:
     """Return the name of the only member that a membership lost, if Pacemaker then reports exactly one lost node."""
-    ids = [node_id for node_id, state in _changes(event) if state == "lost"]
+    ids = [node_id for node_id, state in changes_in(event) if state == "lost"]
     if len(ids) != 1 or event.time_us is None:
         return {}
-    near = between(states, event.time_us, event.time_us + _AT_ONCE)
+    near = between(states, event.time_us, event.time_us + LOSS_NAMED)
     lost = {report.node for report in near if report.value == "lost" and report.writer == event.writer and report.node}
     return {ids[0]: lost.pop()} if len(lost) == 1 else {}
 
@@ -101,7 +117,9 @@ def joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
         for event in written_by(incident, node, ("membership",))
         if event.time_us is not None
         and "new membership" in event.text
-        and any(same.value == event.value for same in between(others, event.time_us - SECOND, event.time_us + SECOND))
+        and any(
+            same.value == event.value for same in between(others, event.time_us - ROUNDING, event.time_us + ROUNDING)
+        )
     ]
 
 

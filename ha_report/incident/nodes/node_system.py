@@ -7,10 +7,8 @@ from itertools import chain
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
+from ha_report.incident.tolerances import DENIAL, LONGEST_UPGRADE
 from ha_report.times import SECOND
-
-_NEAR_US = 30 * SECOND
-_LONGEST_RUN_US = 3 * 3600 * SECOND  # of apt, which logs only when it began
 
 
 @per_incident
@@ -33,7 +31,7 @@ def denials_near(incident: Incident, node: str | None, time_us: int | None) -> l
     """Return what auditd logged as denied on a node about that time."""
     if node is None or time_us is None:
         return []
-    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= _NEAR_US)
+    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= DENIAL)
     return [Evidence(*row.source, row.text) for row in near]
 
 
@@ -64,7 +62,7 @@ def _changes_once(changes: Sequence[PackageChange]) -> list[PackageChange]:
 
 def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
     is_alike = (earlier.action, earlier.new_version) == (later.action, later.new_version)
-    return is_alike and (later.time_us or 0) - (earlier.time_us or 0) <= _LONGEST_RUN_US
+    return is_alike and (later.time_us or 0) - (earlier.time_us or 0) <= LONGEST_UPGRADE
 
 
 def _commands_once(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:

@@ -11,9 +11,7 @@ from ha_report.incident.configuration import MembersSeen, StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import MEMBER, Snapshot
-from ha_report.times import SECOND
-
-_TOGETHER = 3600 * SECOND  # people save the status of one node after the other
+from ha_report.incident.tolerances import GATHERING_BY_HAND
 
 
 class View(NamedTuple):
@@ -61,7 +59,7 @@ def last_views(incident: Incident) -> tuple[View, ...]:
     # Lists of nodes that were copied without the heading have no time: then all count as one.
     shown = [snapshot for snapshot in printed if snapshot.time_us is not None] or printed
     end = max((snapshot.time_us or 0 for snapshot in shown), default=0)
-    last = [snapshot for snapshot in shown if end - (snapshot.time_us or 0) <= _TOGETHER]
+    last = [snapshot for snapshot in shown if end - (snapshot.time_us or 0) <= GATHERING_BY_HAND]
     files = Counter(snapshot.file for snapshot in last)
     owners = ((nodes.get(each.file) if files[each.file] == 1 else None) or _viewpoint(each) for each in last)
     return tuple({node: View(node, snapshot) for node, snapshot in zip(owners, last, strict=True) if node}.values())

@@ -12,11 +12,9 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.members_left import node_names
+from ha_report.incident.tolerances import LINKS_FIRST, LOSS_REPORTED, ONE_MOMENT, QUORUM_REGAINED, ROUNDING
 from ha_report.numerals import natural
-from ha_report.times import SECOND
-
-_TOGETHER = 60 * SECOND
-_LINKS_FIRST = 20 * SECOND
 
 
 class Partition(NamedTuple):
@@ -43,8 +41,8 @@ def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
     """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
     writers = {event.writer for event in departure.reports}
     found, begin = partitions(incident), attrgetter("begin_us")
-    first = bisect_left(found, departure.time_us - _TOGETHER, key=begin)
-    near = found[first : bisect_right(found, departure.time_us + _TOGETHER, key=begin)]
+    first = bisect_left(found, departure.time_us - LOSS_REPORTED, key=begin)
+    near = found[first : bisect_right(found, departure.time_us + LOSS_REPORTED, key=begin)]
     return any(writers <= set(partition.cut_off) for partition in near)
 
 
@@ -61,7 +59,9 @@ def departures_from_cluster(incident: Incident) -> list[Departure]:
 
 def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
     during = fencings_while_away(incident, partition.begin_us, partition.end_us)
-    fenced = {fencing.node for fencing in during if fencing.done and fencing.end_us - partition.begin_us <= _TOGETHER}
+    fenced = {
+        fencing.node for fencing in during if fencing.done and fencing.end_us - partition.begin_us <= LOSS_REPORTED
+    }
     sides = [side for side in partition.sides if fenced & set(side)]
     return sides[0] if len(sides) == 1 else ()
 
@@ -70,7 +70,7 @@ def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
 def partitions(incident: Incident) -> tuple[Partition, ...]:
     """Return the partitions in order of time."""
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
-    groups = in_runs(cut_off, lambda group, departure: departure.time_us - group[0].time_us <= _TOGETHER)
+    groups = in_runs(cut_off, lambda group, departure: departure.time_us - group[0].time_us <= LOSS_REPORTED)
     return tuple(_partition(incident, tuple(group)) for group in groups)
 
 
@@ -78,14 +78,14 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     begin = min(departure.time_us for departure in group)
     backs = [departure.back_us for departure in group if departure.back_us is not None]
     end = max(backs) if backs else None
-    until = begin + _TOGETHER if end is None else end + _TOGETHER
-    quorum = between(events_of(incident, "quorum"), begin - _TOGETHER, until if end is None else end)
+    until = begin + LOSS_REPORTED if end is None else end + LOSS_REPORTED
+    quorum = between(events_of(incident, "quorum"), begin - LOSS_REPORTED, until if end is None else end)
     lost = tuple(
         dict.fromkeys(event.writer for event in quorum if event.value in ("lost", "non-primary") and event.writer)
     )
     return Partition(
         departures=group,
-        sides=_sides(group),
+        sides=_sides(group, _companions(incident, group)),
         begin_us=begin,
         end_us=end,
         without_quorum=tuple(name for name in lost if not _regained_at_once(incident, name, begin)),
@@ -95,11 +95,22 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
 
 def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:
     """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
-    last = logged_by(incident, node, begin_us - _TOGETHER, begin_us + 5 * SECOND, "quorum")[-1:]
+    last = logged_by(incident, node, begin_us - LOSS_REPORTED, begin_us + QUORUM_REGAINED, "quorum")[-1:]
     return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
 
 
-def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
+def _companions(incident: Incident, group: tuple[Departure, ...]) -> dict[str, str]:
+    """Return the nodes that corosync lists as members beside one that reports a loss, each with that node."""
+    names = node_names(incident)
+    found: dict[str, str] = {}
+    for writer, time_us in {report.writer: left.time_us for left in group for report in left.reports}.items():
+        near = logged_by(incident, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
+        lists = [event.value or "" for event in near if "Members[" in event.text]
+        found |= {names[each]: writer for each in lists[-1].split() if each in names} if writer and lists else {}
+    return found
+
+
+def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tuple[str, ...], ...]:
     """Return the nodes in groups that did not lose each other."""
     lost_pairs = {
         frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
@@ -116,6 +127,8 @@ def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
             sides.append([name])
         else:
             side.append(name)
+    for side in sides:
+        side += [node for node, writer in companions.items() if writer in side and node not in names]
     ordered = (tuple(sorted(side, key=natural)) for side in sides)
     return tuple(sorted(ordered, key=lambda side: (-len(side), natural(side[0]))))
 
@@ -127,7 +140,7 @@ def stops_without_quorum(incident: Incident) -> bool:
 
 def links_lost(incident: Incident, time_us: int) -> list[Event]:
     """Return the links that went down just before `time_us`."""
-    near = between(events_of(incident, "link-state", "nic-link"), time_us - _LINKS_FIRST, time_us + SECOND)
+    near = between(events_of(incident, "link-state", "nic-link"), time_us - LINKS_FIRST, time_us + ROUNDING)
     return [
         event
         for event in distinct_events(near)

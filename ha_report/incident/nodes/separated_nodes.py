@@ -16,9 +16,7 @@ from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import Partition, needs_quorum, partitions, stops_without_quorum
-from ha_report.times import SECOND
-
-_AT_ONCE = 10 * SECOND  # a node that was still joining would be seen after this time
+from ha_report.incident.tolerances import NEW_MEMBERSHIP
 
 
 class SeparatedNodes(NamedTuple):
@@ -46,7 +44,7 @@ def _by_statuses(incident: Incident) -> SeparatedNodes | None:
     for view, other in permutations(last_views(incident), 2):
         mutual = view.contradicts(other) and other.contradicts(view)
         later_us = (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
-        if mutual or (view.contradicts(other) and 0 <= later_us <= _AT_ONCE):
+        if mutual or (view.contradicts(other) and 0 <= later_us <= NEW_MEMBERSHIP):
             quorate = all(shown.snapshot.cluster.quorum is not False for shown in (view, other))
             lines = tuple(_lines(incident, (view, other)))
             return SeparatedNodes((view.node, other.node), quorate, lines, mutual, view.snapshot.time_us)

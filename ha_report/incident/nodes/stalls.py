@@ -14,15 +14,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import LINKS_FIRST, ONE_MOMENT, STALL_REPORTED
 from ha_report.translation import Phrase
 
 PAUSE_MS = 1000  # the cluster does not notice shorter pauses
 SECOND_MS = 1000
-_BEFORE = 60 * SECOND  # the kernel reports a stuck processor again and again while it lasts
-_AFTER = 3 * SECOND
 _DEADTIME_MS = 5000  # Heartbeat reports shorter delays, too, but no node is dead after less (deadtime in ha.cf)
-_NEAR = 20 * SECOND
 LOWEST_DEFAULT_MS, DEFAULT_MS = 1000, 3000  # of token: before corosync 3.1, and since
 _PAIR = 2
 
@@ -53,7 +50,7 @@ def milliseconds(event: Event) -> float:
 def stall_of(incident: Incident, node: str | None, time_us: int) -> Stall | None:
     """Return the longest stall of a node that ended just before `time_us`, if it is long enough to lose sight of others."""
     near = logged_by(
-        incident, node, time_us - _BEFORE, time_us + _AFTER, "process-paused", "cpu-stuck", "late-heartbeat"
+        incident, node, time_us - STALL_REPORTED, time_us + ONE_MOMENT, "process-paused", "cpu-stuck", "late-heartbeat"
     )
     found = [stall for event in near if (stall := _stall(event)) is not None]
     return max(found, key=lambda stall: stall.seconds or 0, default=None)
@@ -90,8 +87,8 @@ def paused(incident: Incident, partition: Partition) -> list[Event]:
     """Return the pauses of hosts near the begin of the partition, one for each host."""
     near = between(
         events_of(incident, "process-paused"),
-        partition.begin_us - _NEAR,
-        (partition.end_us or partition.begin_us) + _NEAR,
+        partition.begin_us - LINKS_FIRST,
+        (partition.end_us or partition.begin_us) + LINKS_FIRST,
     )
     return list({event.writer: event for event in near if milliseconds(event) >= PAUSE_MS}.values())
 

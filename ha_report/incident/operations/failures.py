@@ -95,6 +95,16 @@ def _begin(failure: Failure) -> int:
     return END_OF_TIME if failure.time_us is None else failure.time_us
 
 
+def failures_of_resource(incident: Incident, resource: str) -> list[Failure]:
+    """Return the failures of a resource on all nodes, in their order."""
+    return _of_resources(incident).get(resource, [])
+
+
+@per_incident
+def _of_resources(incident: Incident) -> dict[str, list[Failure]]:
+    return grouped(failures(incident), lambda failure: failure.resource)
+
+
 def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
     """Return the failures of a resource on a node, in their order."""
     return _at_places(incident).get((resource, node), [])

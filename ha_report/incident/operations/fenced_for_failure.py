@@ -28,7 +28,9 @@ def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
 @per_incident
 def _decisions(incident: Incident) -> dict[Failure | None, list[Event]]:
     """Return the decisions to fence by the failure that each names, in order of time."""
-    return grouped(events_of(incident, "fencing-scheduled", "fencing-planned"), lambda each: _blamed(incident, each))
+    return grouped(
+        events_of(incident, "fencing-scheduled", "fencing-planned"), lambda each: blamed_failure(incident, each)
+    )
 
 
 @per_incident
@@ -43,7 +45,7 @@ def _failed_runs(incident: Incident, node: str | None, resource: str | None) -> 
     return sorted(runs, key=lambda run: (run[0], run[1].operation == "stop"))
 
 
-def _blamed(incident: Incident, decision: Event) -> Failure | None:
+def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
     """Return the failure that a decision to fence names: the last one before it, as a failed monitor is followed by a stop."""
     reason, time_us = decision.reason or "", decision.time_us
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):

@@ -1,22 +1,25 @@
 """The question, what is wrong for a resource on a node, and the form of an answer."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import IntEnum
+from functools import wraps
 from types import MappingProxyType
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import real
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import Source
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.system_facts import PathStatus
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND
+
+Result = TypeVar("Result")
 
 
 class Bearing(IntEnum):
@@ -120,6 +123,22 @@ class Inquiry(NamedTuple):
     def here(self, *steps: str | None) -> tuple[str, ...]:
         """Return steps with their commands bound to this node; one that could not be filled in is left out."""
         return tuple(step.on(step.node or self.node) if isinstance(step, Command) else step for step in steps if step)
+
+
+def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
+    """Return a function of an inquiry that works out each result once; it is given no peers and no values of a row."""
+
+    @per_incident
+    def of_parts(
+        incident: Incident, trouble: Trouble, node: str, messages: tuple[Message, ...], context: tuple[Message, ...]
+    ) -> Result:
+        return function(Inquiry(incident, trouble, node, messages=messages, context=context))
+
+    @wraps(function)
+    def cached(inquiry: Inquiry) -> Result:
+        return of_parts(inquiry.incident, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
+
+    return cached
 
 
 def closest(faults: Iterable[Fault | None]) -> list[Fault]:

@@ -3,7 +3,7 @@
 import posixpath
 
 from ha_report.diagnosis.advice import repairs, system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.settings import service_lines
 from ha_report.files.safe_regex import when_used
@@ -121,6 +121,7 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
     return None
 
 
+@per_inquiry  # each path in the configuration asks for it
 def service_account(inquiry: Inquiry) -> Account | None:
     """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
     incident, node = inquiry.incident, inquiry.node
@@ -130,7 +131,8 @@ def service_account(inquiry: Inquiry) -> Account | None:
         names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
     names += [found[1] for line in service_lines(inquiry) if (found := _RUNS_AS.fullmatch(line.text))]
     owners = {status.owner: status for status in statuses_of(incident, node).values()}
-    for name in names or (sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else ()):
+    by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
+    for name in dict.fromkeys(names or by_name):
         account = account_of(incident, node, name)
         if account is None and name in owners:
             return Account(name, exists=True, source=owners[name].source, uid=0 if name == "root" else None)

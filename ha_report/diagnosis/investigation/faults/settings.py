@@ -4,18 +4,19 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.config_differences import LineDifference, config_files, differing_lines, key_of
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.finding import Part
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures, failures_of_resource
 from ha_report.incident.operations.run_periods import last_good_start, last_good_stay
 from ha_report.incident.phrases import clock, shortened
 from ha_report.incident.service_names import is_one_of
@@ -48,13 +49,14 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     yield _mentioned(inquiry, lines)
 
 
+@per_inquiry
 def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     """Return the lines of the resource's configuration; where several resources failed, a file's name must show whose it is."""
     files = config_files(inquiry.incident, inquiry.node)
     if not files or not inquiry.resource:
         return []
-    is_alone = all(failure.resource == inquiry.resource for failure in failures(inquiry.incident))
-    named = [path for text in (*inquiry.messages, *inquiry.context) for path in text.paths]
+    is_alone = len(failures_of_resource(inquiry.incident, inquiry.resource)) == len(failures(inquiry.incident))
+    named = {path for text in (*inquiry.messages, *inquiry.context) for path in text.paths}
     folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
     own = {
         path
@@ -121,9 +123,10 @@ def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
     peer = next((peer for peer in inquiry.peers if peer in ran), None)
     if peer is None:
         return
+    differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda each: each.path)
     for path in sorted(paths):
         status = status_of(inquiry.incident, inquiry.node, path)
-        found = [each for each in differing_lines(inquiry.incident, inquiry.node, peer) if each.path == path]
+        found = differences.get(path, [])
         if found and not (status and inquiry.is_as_before(status)):
             named = [each for each in found if _is_named(inquiry, each)]
             told = (named or found)[:_MOST_LINES]

@@ -10,6 +10,7 @@ from functools import partial
 from ha_report.diagnosis.advice import look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.explained_finding import Frame, investigated
+from ha_report.diagnosis.impact.absences import outages_of, parts_of
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     cause_of_panic,
@@ -19,7 +20,7 @@ from ha_report.diagnosis.impact.booted_nodes import (
     silent_end,
     what_followed,
 )
-from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
+from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
@@ -92,7 +93,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     card = None if frozen else card_fault(incident, departure.node, departure.time_us)
     seen = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
     fault = own.clause if own else seen
-    moved, moves = moves_from(incident, departure)
+    outages = outages_of(incident, departure)
     steps = _steps(incident, departure, fence, blind, own)
     draft = Finding(
         severity="notice"
@@ -110,7 +111,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
             lines,
             quotes(incident, [*(own.sources if own else ()), *sources, fence.results[0] if fence else None]),
             card.lines if card else (),
-            quotes(incident, moves),
+            quotes(incident, [source for outage in outages for source in outage.sources][:1]),
         ),
         remedy=(*steps, *(card.remedy if card else ())),
         verify=(
@@ -124,7 +125,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
             *(Part(Aspect.CAUSE, sentence) for sentence in _signs(incident, departure, None if end or own else last)),
             *(_before_fencing(incident, end, fence) if end and not own and _is_silent(departure, end) else ()),
             *_fate(incident, departure, fence, last),
-            *(Part(Aspect.IMPACT, sentence) for sentence in moved),
+            *parts_of(outages),
             *(deciding_timeout(incident, departure.node) if blind or frozen else ()),
         ),
         claim=Claim(

@@ -6,8 +6,8 @@ where only debug names the signal: otherwise lrmd logs the start of such a run, 
 `apache_monitor_basic()`, `monitor_tomcat()` and `clvmd_start()` of the agents in resource-agents 4.x.
 """
 
-from collections import defaultdict
-from collections.abc import Iterator
+from collections import Counter, deque
+from collections.abc import Hashable, Iterator
 from functools import partial
 from typing import NamedTuple
 
@@ -18,14 +18,15 @@ from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import TimeIndex, file_rank, logged_by, quotes
+from ha_report.incident.event_lookups import file_rank, logged_by, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import failures, is_complete
-from ha_report.incident.phrases import listed
+from ha_report.incident.phrases import some_of
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -257,13 +258,10 @@ def steps_of(incident: Incident, failure: Failure, answer: Answer) -> tuple[str,
 def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield the causes of a bare 5 (not installed); the agent itself is there if it runs another resource on that node."""
     node = failure.node or Phrase("the node")
-    alike = (state for state in incident.resources if state.agent and state.agent == failure.agent)
-    if other := next(
-        (state for state in alike if state.node == failure.node and state.runs and not state.failed), None
-    ):
+    if other := _working_agents(incident).get((failure.agent, failure.node)):
         yield Part(
             Aspect.RULED_OUT,
-            Phrase("The agent itself is installed: it runs {resource} on {node}.", resource=other.id, node=node),
+            Phrase("The agent itself is installed: it runs {resource} on {node}.", resource=other, node=node),
         )
     yield Part(
         Aspect.OPEN,
@@ -276,15 +274,19 @@ def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
     )
 
 
+@per_incident
+def _working_agents(incident: Incident) -> dict[tuple[str | None, str | None], str]:
+    """Return by agent and node the first resource that runs there without a failure."""
+    working = (state for state in reversed(incident.resources) if state.agent and state.runs and not state.failed)
+    return {(state.agent, state.node): state.id for state in working}
+
+
 def failed_alike(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
-    at = failure.time_us
-    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc, failure.timed_out))
-    near = alike.touching(at - _TOGETHER, at + _TOGETHER) if alike and at is not None else []
-    names = [other.resource for other in near if other.resource != failure.resource]
-    if not (names and failure.node):
+    others = _failed_together(incident, _result(failure)).get(failure)
+    if not (others and failure.node):
         return
-    words = {"resources": listed(names), "node": failure.node}
+    words = {"resources": others, "node": failure.node}
     yield Part(
         Aspect.OPEN,
         Phrase(
@@ -297,11 +299,36 @@ def failed_alike(incident: Incident, failure: Failure) -> Iterator[Part]:
     )
 
 
+def _result(failure: Failure) -> Hashable:
+    return failure.node, failure.operation, failure.rc, failure.timed_out
+
+
 @per_incident
-def _by_result(incident: Incident) -> dict[tuple[object, ...], TimeIndex[Failure]]:
-    """Return the failures that have a time, by node, operation and result."""
-    found: dict[tuple[object, ...], list[Failure]] = defaultdict(list)
-    for failure in failures(incident):
-        if failure.time_us is not None:
-            found[failure.node, failure.operation, failure.rc, failure.timed_out].append(failure)
-    return {key: TimeIndex(alike, lambda each: (each.time_us or 0, each.time_us or 0)) for key, alike in found.items()}
+def _by_result(incident: Incident) -> dict[Hashable, list[Failure]]:
+    """Return the failures that have a time, in its order, by node, operation and result."""
+    return grouped((failure for failure in failures(incident) if failure.time_us is not None), _result)
+
+
+@per_incident
+def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]:
+    """Return for each failure with a result the list of the other resources that had it at about the same time.
+
+    One window moves over all of them, since thousands of resources can fail in the same second.
+    """
+    alike = _by_result(incident).get(result, [])
+    coming, inside = deque(alike), deque[Failure]()
+    near: Counter[str] = Counter()
+    found = {}
+    for failure in alike:
+        now_us = failure.time_us or 0
+        while coming and (coming[0].time_us or 0) <= now_us + _TOGETHER:
+            inside.append(coming.popleft())
+            near[inside[-1].resource] += 1
+        while (inside[0].time_us or 0) < now_us - _TOGETHER:
+            gone = inside.popleft().resource
+            near[gone] -= 1
+            if not near[gone]:
+                del near[gone]
+        if len(near) > 1:
+            found[failure] = some_of((name for name in near if name != failure.resource), len(near) - 1)
+    return found

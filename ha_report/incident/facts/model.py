@@ -1,0 +1,113 @@
+"""A fact, and its kinds.  docs/reference/facts.md says which fields each kind has."""
+
+from collections.abc import Iterable
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.model import Event, Source
+
+
+class Kind(Enum):
+    """What a fact states."""
+
+    RAN = "ran"
+    PROMOTED = "promoted"
+    FAILED = "failed"
+    DOWN = "down"
+    UNSEEN = "unseen"
+    NOT_PROMOTED = "not-promoted"
+    MOVED = "moved"
+    RESTARTED = "restarted"
+    RAN_TWICE = "ran-twice"
+    BANNED = "banned"
+    HELD = "held"
+
+    MEMBER = "member"
+    ABSENT = "absent"
+    STANDBY = "standby"
+    MAINTENANCE = "maintenance"
+    BOOTED = "booted"
+    DC = "dc"
+
+    LINK_DOWN = "link-down"
+    SPLIT = "split"
+    NO_QUORUM = "no-quorum"
+    FENCING_REQUESTED = "fencing-requested"
+    DEVICE_TRIED = "device-tried"
+    FENCED = "fenced"
+    FENCING_FAILED = "fencing-failed"
+    FENCING_CONFIRMED = "fencing-confirmed"
+    TICKET = "ticket"
+
+    CHANGED = "changed"
+    CLEANED_UP = "cleaned-up"
+    JOB = "job"
+
+
+class Fact(NamedTuple):
+    """One thing that happened or holds.  It surely held from the latest time of its begin to the earliest of its end."""
+
+    kind: Kind
+    begin: Bounds
+    end: Bounds | None  # that of a moment is its begin; None: it holds when the files end
+    resource: str | None = None
+    node: str | None = None
+    others: tuple[str, ...] = ()  # nodes: where it moved from, who fenced or lost the node, who had no quorum
+    sides: tuple[tuple[str, ...], ...] = ()  # of a split
+    how: str | None = None  # one of a few words for each kind
+    detail: str | None = None  # the operation, device, link, constraint, ticket or job
+    reason: str | None = None  # in the words of the log
+    occurrences: int = 1  # how often it happened from its begin to its end
+    follows: str | None = None  # the id of the failure, absence or other fact that it belongs to
+    sources: tuple[Source, ...] = ()
+    id: str = ""  # "down-3": the third of its kind
+
+    @property
+    def time_us(self) -> int | None:
+        """The time at which it stands in a list."""
+        return self.begin.time_us
+
+    @property
+    def lasts(self) -> bool:
+        """Whether it holds when the files end."""
+        return self.end is None
+
+    @property
+    def span(self) -> tuple[int, int]:
+        """The widest time in which it may have held."""
+        return self.begin.earliest_us or 0, (self.end and self.end.latest_us) or END_OF_TIME
+
+    @property
+    def length(self) -> Bounds:
+        """The least and the most that it lasted, in microseconds; None: the files set no limit, or it has not ended."""
+        if self.end is None:
+            return Bounds()
+        least = (
+            None
+            if None in (self.begin.latest_us, self.end.earliest_us)
+            else (self.end.earliest_us or 0) - (self.begin.latest_us or 0)
+        )
+        most = (
+            None
+            if None in (self.begin.earliest_us, self.end.latest_us)
+            else (self.end.latest_us or 0) - (self.begin.earliest_us or 0)
+        )
+        return Bounds(least and max(least, 0), most and max(most, 0))
+
+
+def numbered(facts: Iterable[Fact]) -> list[Fact]:
+    """Return the facts of one kind in order of time, those without a time last, each with its id."""
+    ordered = sorted(facts, key=order_of)
+    return [fact._replace(id=f"{fact.kind.value}-{number}") for number, fact in enumerate(ordered, 1)]
+
+
+def order_of(fact: Fact) -> int:
+    """Return the key by which facts are in order."""
+    return END_OF_TIME if fact.time_us is None else fact.time_us
+
+
+def lines(*shown: Source | Event | None) -> tuple[Source, ...]:
+    """Return the places of some lines, each once."""
+    return tuple(dict.fromkeys(Source(each.file, each.line) for each in shown if each is not None))

@@ -1,0 +1,248 @@
+"""Facts on the cluster as a whole: links that were down, splits, quorum and tickets."""
+
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.tickets_and_dates import ticket_changes
+from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.of_nodes import absent
+from ha_report.incident.grouping import grouped, in_runs
+from ha_report.incident.history.absences import Onset, absence_at, absences_of
+from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.listing import last_status, members_of
+from ha_report.incident.history.switches import Reading, of_change, seen, times_on
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import MEMBER, Event, Source
+from ha_report.incident.nodes.members_left import label_of, node_names
+from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
+from ha_report.incident.nodes.stalls import token_timeout
+from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, ONE_MOMENT
+
+_KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
+_DOWN, _UP = ("down", "dead", "faulty"), ("up", "recovered")
+_WITHOUT_QUORUM = ("lost", "non-primary")
+_MICROSECONDS_IN_MS = 1000
+
+
+def links_down(incident: Incident) -> list[Fact]:
+    """Return when a link between two nodes was down, unless that was because one of them was.  Both may log it."""
+    seen_by_one = (fact for fact in _links_by_writer(incident) if not _is_of_absence(incident, fact))
+    found: list[Fact] = []
+    for own in grouped(seen_by_one, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
+        ordered = sorted(own, key=lambda fact: fact.time_us or 0)
+        found += map(_as_one, in_runs(ordered, _is_other_end))
+    return numbered(found)
+
+
+def _links_by_writer(incident: Incident) -> Iterator[Fact]:
+    """Yield each time in which one node had a link as down; what it knew ends when its corosync starts again."""
+    down: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
+    for event in events_of(incident, "link-state", "stack-started"):
+        own = down.setdefault(event.writer, {})
+        if event.kind == "stack-started":
+            if "Pacemaker" not in event.text:
+                yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
+        elif (link := _link_of(incident, event)) and (event.value or "").lower() in _DOWN:
+            peers = (link[0],) if link[0] else ()
+            fact = Fact(
+                Kind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
+            )
+            own.setdefault(link, fact._replace(sources=lines(event)))
+        elif link in own and link and (event.value or "").lower() in _UP:
+            fact = own.pop(link)
+            end = _noticed(incident, event)
+            yield fact._replace(
+                end=within(last_of(end.earliest_us, fact.begin.earliest_us), end.latest_us),
+                sources=lines(*fact.sources, event),
+            )
+    yield from (fact for own in down.values() for fact in own.values())
+
+
+def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
+    """Return the node at the other end, if the link has only one, and the number or name of the link."""
+    if found := _KNET_LINK.search(event.text):
+        return node_names(incident).get(found["host"]) or label_of(found["host"]), found["link"]
+    if "network interface" in event.text or event.reason is None:
+        return None
+    is_ring = event.value in ("FAULTY", "recovered")
+    return (None, event.reason) if is_ring else (event.node, event.reason) if event.node != event.writer else None
+
+
+def _noticed(incident: Incident, event: Event) -> Bounds:
+    """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
+    timeout = token_timeout(incident, event.writer)
+    delay_us = round(timeout.length_ms * _MICROSECONDS_IN_MS) + CLOCKS if timeout else LINK_PINGS
+    return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
+
+
+def _is_of_absence(incident: Incident, fact: Fact) -> bool:
+    """Say whether a link went down because a node at one of its ends did."""
+    for node in (fact.node, *fact.others) if fact.time_us else ():
+        absence = absence_at(incident, node, fact.time_us or 0)
+        if absence is None:
+            continue
+        has_halted = absence.halt.latest_us and (absence.halt.earliest_us or 0) <= (fact.time_us or 0)
+        if absence.onset is not Onset.CUT_OFF or has_halted:
+            return True
+    return False
+
+
+def _is_other_end(run: list[Fact], fact: Fact) -> bool:
+    first = run[0]
+    is_open = first.end is None or (fact.time_us or 0) <= (first.end.latest_us or first.end.earliest_us or 0) + _width(
+        first
+    )
+    return len(run) == 1 and first.node != fact.node and is_open
+
+
+def _width(fact: Fact) -> int:
+    return fact.begin.width_us or 0
+
+
+def _as_one(run: list[Fact]) -> Fact:
+    """Return a link that was down from when one node noticed until both had it again."""
+    ends = [fact.end for fact in run if fact.end and fact.end.latest_us] or [fact.end for fact in run if fact.end]
+    end = (
+        Bounds(first_of(*(each.earliest_us for each in ends)), last_of(*(each.latest_us for each in ends)))
+        if ends
+        else None
+    )
+    return run[0]._replace(end=end, sources=lines(*(source for fact in run for source in fact.sources)))
+
+
+@per_incident
+def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
+    """Return the fact of each partition; None stands for one that only the nodes' last outputs show."""
+    made: dict[Partition | None, Fact] = {
+        each: _split(incident, each) for each in partitions(incident) if len(each.sides) > 1
+    }
+    sides, status = members_of(incident).sides, last_status(incident)
+    if sides and not any(fact.lasts for fact in made.values()):
+        begin = Bounds(None, status.time_us if status else None)
+        made[None] = Fact(Kind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
+    keys = sorted(made, key=lambda key: made[key].time_us or END_OF_TIME)
+    return dict(zip(keys, numbered(made[key] for key in keys), strict=True))
+
+
+def splits(incident: Incident) -> list[Fact]:
+    """Return when running nodes did not see each other."""
+    return list(split_facts(incident).values())
+
+
+def _split(incident: Incident, partition: Partition) -> Fact:
+    """Return a split.  It ends when its sides meet again, or when only one of them still runs."""
+    earliest_us = first_of(*(in_ring_until(incident, each) for each in partition.departures))
+    begin = within(earliest_us, min(silent_since(incident, each) for each in partition.departures))
+    ends = [at(partition.end_us)] if partition.end_us else []
+    if len(partition.sides) == 2:  # noqa: PLR2004 - with more sides, two are left when one is gone
+        ends += filter(None, (_gone(incident, side, partition.begin_us) for side in partition.sides))
+    end = (
+        Bounds(first_of(*(each.earliest_us for each in ends)), first_of(*(each.latest_us for each in ends)))
+        if ends
+        else None
+    )
+    return Fact(
+        Kind.SPLIT,
+        begin,
+        end,
+        sides=partition.sides,
+        sources=lines(*(each.reports[0] for each in partition.departures)),
+    )
+
+
+def _gone(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
+    """Return when the last node of a side went down after a time; None if one never did."""
+    halts = [_next_halt(incident, node, since_us) for node in side]
+    known = [halt for halt in halts if halt]
+    if len(known) < len(halts):
+        return None
+    return Bounds(last_of(*(halt.earliest_us for halt in known)), last_of(*(halt.latest_us for halt in known)))
+
+
+def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
+    """Return when the cluster on a node next stopped running, from a time on."""
+    for absence in absences_of(incident, node):
+        halt = absence.begin if absence.onset in (Onset.REQUEST, Onset.LEFT) else absence.halt
+        if (halt.latest_us or 0) >= since_us:
+            return within(last_of(halt.earliest_us, since_us), halt.latest_us)
+    return None
+
+
+@per_incident
+def without_quorum(incident: Incident) -> list[Fact]:
+    """Return when nodes ran without quorum after they had had it, or at the end; those that lost it together are one fact."""
+    own = sorted(
+        (fact for node, events in _quorum_lines(incident).items() for fact in _of_node(incident, node, events)),
+        key=lambda fact: fact.time_us or 0,
+    )
+    found = [
+        run[0]._replace(others=tuple(sorted(node for each in run for node in each.others)))
+        for run in in_runs(own, _is_same_loss)
+    ]
+    status = last_status(incident)
+    if status and status.snapshot.cluster.quorum is False and not any(fact.lasts for fact in found):
+        nodes = tuple(node for node, state in status.node_states.items() if state.startswith(MEMBER))
+        found.append(
+            Fact(
+                Kind.NO_QUORUM,
+                Bounds(None, status.time_us and status.order_us),
+                None,
+                others=nodes,
+                sources=(status.source,),
+            )
+        )
+    return numbered(fact._replace(follows=_absence_before(incident, fact)) for fact in found)
+
+
+def _quorum_lines(incident: Incident) -> dict[str | None, list[Event]]:
+    return grouped(events_of(incident, "quorum"), lambda event: event.writer)
+
+
+def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
+    readings = [
+        Reading(event.value in _WITHOUT_QUORUM, at(event.time_us), Source(event.file, event.line)) for event in events
+    ]
+    status = last_status(incident)
+    if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
+        readings.append(seen(status.time_us and status.order_us, status.source, is_on=False))
+    for on in times_on(readings):
+        halt = _next_halt(incident, node, on.begin.time_us or 0) if node and on.begin.time_us else None
+        is_gone_first = halt and (on.end is None or (halt.latest_us or 0) < (on.end.latest_us or END_OF_TIME))
+        end = halt if is_gone_first else on.end
+        if (
+            end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCKS
+        ):  # not only while a membership formed
+            yield Fact(Kind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
+
+
+def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
+    first = run[0]
+    ends = [each.end.time_us or 0 if each.end else END_OF_TIME for each in (first, fact)]
+    return (fact.time_us or 0) - (first.time_us or 0) <= ONE_MOMENT and abs(ends[0] - ends[1]) <= ONE_MOMENT
+
+
+def _absence_before(incident: Incident, fact: Fact) -> str | None:
+    """Return the id of the absence that had begun last when quorum was lost, and still lasted."""
+    time_us = (fact.time_us or END_OF_TIME) + CLOCKS
+    during = (each for each in reversed(absent(incident)) if (each.time_us or 0) <= time_us <= each.span[1] + CLOCKS)
+    return next((each.id for each in during), None)
+
+
+def tickets(incident: Incident) -> list[Fact]:
+    """Return when the cluster held a ticket."""
+    readings: dict[str, list[Reading]] = {}
+    for change in ticket_changes(incident):
+        if change.name == "granted":
+            readings.setdefault(change.subject, []).append(of_change(change, is_on=change.after == "true"))
+    last = next(
+        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.tickets and not snapshot.input_name), None
+    )
+    for ticket in last.tickets if last else ():
+        readings.setdefault(ticket.name, []).append(seen(incident.window_us[1], ticket.source, is_on=ticket.is_granted))
+    return numbered(
+        Fact(Kind.TICKET, on.begin, on.end, detail=name, sources=on.sources)
+        for name, own in readings.items()
+        for on in times_on(own)
+    )

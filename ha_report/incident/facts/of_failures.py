@@ -1,0 +1,290 @@
+"""Facts on failed operations: the failures, the bans that they earn, and the clean-ups that end these."""
+
+from bisect import bisect_left
+from collections.abc import Iterator
+
+from ha_report.incident.configuration_lookups import migration_threshold_of, primitives_in, resource_of
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.grouping import grouped, in_runs
+from ha_report.incident.history.absences import Onset, absences_of
+from ha_report.incident.history.bounds import Bounds, at, first_of, within
+from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.present import is_forgotten
+from ha_report.incident.history.switches import Reading, TimeOn, seen, times_on
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, FailCount, OcfRc, Source, base_name
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, failures_at, sources_of
+from ha_report.incident.tolerances import CLOCKS, ONE_MOMENT, ROUNDING
+from ha_report.times import microseconds
+
+Place = tuple[str, str]  # resource and node
+INFINITY = 1_000_000
+_OF_CLONES = ("cl-", "cl_", "ms-", "ms_")
+_NO_COUNT = ("0", "(unset)", "(null)")
+_KEEPS_RECORDS = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
+
+
+@per_incident
+def failed_facts(incident: Incident) -> dict[Failure, Fact]:
+    """Return the fact of each failure."""
+    ordered = sorted(failures(incident), key=lambda failure: failure.time_us or END_OF_TIME)
+    return dict(zip(ordered, numbered(map(_failed, ordered)), strict=True))
+
+
+def failed(incident: Incident) -> list[Fact]:
+    """Return the failed operations; those that failed alike in a row are one fact."""
+    return list(failed_facts(incident).values())
+
+
+def _failed(failure: Failure) -> Fact:
+    last = failure.operations[-1]
+    how = "reported" if not failure.has_result else "timed out" if failure.timed_out else "error"
+    return Fact(
+        Kind.FAILED,
+        at(failure.time_us),
+        at(microseconds(last.time) if last.time else failure.time_us),
+        resource=failure.resource,
+        node=failure.node,
+        how="not running" if how == "error" and failure.rc == OcfRc.NOT_RUNNING else how,
+        detail="probe" if failure.is_probe else failure.operation if failure.knows_operation else None,
+        reason=failure.reason,
+        occurrences=failure.count,
+        sources=tuple(sources_of(failure)[:1]),
+    )
+
+
+def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
+    """Return the failure of a resource on a node that happened last up to a time."""
+    runs = _runs_at(incident, resource, node)
+    place = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCKS, key=lambda run: run[0])
+    return failed_facts(incident)[runs[place - 1][1]] if place else None
+
+
+@per_incident
+def _runs_at(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
+    """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
+    runs = (
+        (microseconds(run.time) if run.time else 0, each)
+        for each in failures_at(incident, resource, node)
+        for run in each.operations
+    )
+    return sorted(runs, key=lambda run: run[0])
+
+
+def clean_ups(incident: Incident) -> list[Fact]:
+    """Return when the records of a resource on a node were erased on request."""
+    events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
+    found = []
+    for (resource, node), own in grouped(events, _cleaned_place).items():
+        for first, *_ in in_runs(own, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT):
+            failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCKS)
+            time = at(first.time_us)
+            found.append(
+                Fact(
+                    Kind.CLEANED_UP,
+                    time,
+                    time,
+                    resource,
+                    node or None,
+                    follows=failure and failure.id,
+                    sources=lines(first),
+                )
+            )
+    return numbered(found)
+
+
+def _is_about_resource(event: Event) -> bool:
+    return event.resource is not None and "#" not in event.resource  # "#" is part of a tab in old syslogs
+
+
+def _cleaned_place(event: Event) -> Place:
+    return base_name(event.resource or ""), event.writer or event.node or ""
+
+
+def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
+    """Yield the failures of operations with this on-fail, each from its time until the cluster forgot it."""
+    for failure, fact in failed_facts(incident).items():
+        if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
+            end: Bounds | None = Bounds(None, 0)
+            for time_us in (microseconds(run.time) if run.time else None for run in failure.operations):
+                if end is not None and (time_us or 0) >= (end.latest_us or END_OF_TIME):
+                    end = _end_of_record(incident, failure, time_us)
+                    yield fact._replace(begin=at(time_us)), end
+
+
+def _on_fail(incident: Incident, failure: Failure) -> str | None:
+    """Return the on-fail of a failed operation.  That of a stop is "block" by default where fencing is off."""
+    resource, interval_ms = resource_of(incident, failure.resource), failure.first.interval_ms
+    if resource is None or failure.is_probe:
+        return None
+    named = [each for each in resource.operations if each.name == failure.operation]
+    settings = {each.on_fail for each in named if interval_ms in (None, each.interval_ms or 0)}
+    if failure.operation == "stop" and settings <= {None} and fencing_is_off(incident):
+        return "block"
+    return settings.pop() if len(settings) == 1 else None
+
+
+def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) -> Bounds | None:
+    """Return when the cluster forgot a failure; None if it has not."""
+    ends = _erasures(incident, failure.resource, failure.node or "")
+    place = bisect_left(ends, time_us or END_OF_TIME, key=lambda reading: reading.time.latest_us or END_OF_TIME)
+    if place < len(ends):
+        return within(max(ends[place].time.earliest_us or 0, time_us or 0) or None, ends[place].time.latest_us)
+    return within(time_us, incident.window_us[1]) if is_forgotten(incident, failure) else None
+
+
+@per_incident
+def _erasures(incident: Incident, resource: str, node: str) -> list[Reading]:
+    """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
+    found = [
+        Reading(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
+        for event in _of_place(incident).get((resource, node), ())
+        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _NO_COUNT)
+    ]
+    for absence in absences_of(incident, node):
+        if absence.onset not in _KEEPS_RECORDS or absence.fenced or absence.boots:
+            latest_us = (
+                first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
+                or absence.noticed_us
+            )
+            found.append(
+                Reading(
+                    is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
+                )
+            )
+    return sorted(found, key=lambda reading: reading.time.latest_us or END_OF_TIME)
+
+
+@per_incident
+def _of_place(incident: Incident) -> dict[Place, list[Event]]:
+    """Return the lines on fail counts, bans and clean-ups by resource and node.  A line on a clone is about what failed in it."""
+    kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
+    found: dict[Place, list[Event]] = {}
+    for event in filter(_is_about_resource, events_of(incident, *kinds)):
+        name, node = (
+            _cleaned_place(event) if event.kind == "resource-cleaned" else (base_name(event.resource or ""), event.node)
+        )
+        members = primitives_in(incident, name)
+        if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
+            members = _failed_in(incident, name, node) or members
+        for member in members if len(members) == 1 else [each for each in members if failures_at(incident, each, node)]:
+            found.setdefault((member, "" if event.value == "anywhere" else node or ""), []).append(event)
+    return found
+
+
+@per_incident
+def _failed_in(incident: Incident, clone: str, node: str | None) -> list[str]:
+    """Return what failed on a node in a clone that no configuration shows: pcs and crm name it after its primitive."""
+    failed = {each.resource for each in failures(incident) if each.node == node}
+    names = (clone.removesuffix("-clone"), clone.removesuffix("-master"), clone[3:] if clone[:3] in _OF_CLONES else "")
+    return [name for name in names if name in failed][:1]
+
+
+def bans_by_failures(incident: Incident) -> Iterator[Fact]:
+    """Yield when failures kept a resource off a node, or off all nodes."""
+    counts = grouped(incident.fail_counts, lambda count: (base_name(count.resource), count.node))
+    for resource, node in dict.fromkeys([*_of_place(incident), *counts]):
+        for on in _times_banned(incident, resource, node, counts.get((resource, node), [])):
+            where = node or _fatal_node(incident, resource)
+            failure = last_failure(incident, resource, where, on.begin.latest_us)
+            begin = on.begin
+            if begin.earliest_us is None and failure and failure.occurrences == 1:
+                begin = within(failure.time_us, begin.latest_us)
+            yield Fact(
+                Kind.BANNED,
+                begin,
+                on.end,
+                resource,
+                node or None,
+                how=on.how,
+                follows=failure and failure.id,
+                sources=on.sources,
+            )
+
+
+def _fatal_node(incident: Incident, resource: str) -> str | None:
+    fatal = (each for each in failures(incident) if each.resource == resource and each.rc == OcfRc.NOT_CONFIGURED)
+    return next((each.node for each in fatal), None)
+
+
+def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[TimeOn]:
+    events = _of_place(incident).get((resource, node), [])
+    limit = _limit(incident, resource, counts)
+    readings = list(_by_counts(events, limit))
+    if not readings or limit is None:  # the scheduler can repeat a ban after the count was erased, so that counts more
+        readings += _by_scheduler(events)
+    readings += (
+        _reading(event, "hard error" if node else "fatal error")
+        for event in events
+        if event.kind == "restart-prevented"
+    )
+    status, failed_on = last_status(incident), node or _fatal_node(incident, resource) or ""
+    if status and any(_is_reached(count, limit) for count in counts):
+        readings.append(seen(status.time_us and status.order_us, status.source, is_on=True, how="failures"))
+    if not any(reading.is_on for reading in readings):
+        return []
+    readings += _erasures(incident, resource, failed_on)
+    readings += _later_starts(incident, resource, node)
+    own = failures_at(incident, resource, failed_on)
+    if own and all(is_forgotten(incident, failure) for failure in own):
+        readings.append(seen(incident.window_us[1], None, is_on=False))
+    return times_on(readings)
+
+
+def _reading(event: Event, how: str) -> Reading:
+    return Reading(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
+
+
+def _by_scheduler(events: list[Event]) -> Iterator[Reading]:
+    """Yield the bans that the scheduler names; each has held since the last failure, unless that was just erased."""
+    counted: Event | None = None
+    for event in events:
+        if event.kind == "fail-count":
+            counted = event
+        elif event.kind == "banned-by-failures" and counted and counted.value not in _NO_COUNT:
+            yield _reading(event, "failures")._replace(time=within(counted.time_us, event.time_us))
+        elif event.kind == "banned-by-failures" and not (counted and _is_at_once(counted, event)):
+            yield _reading(event, "failures")
+
+
+def _is_at_once(first: Event, second: Event) -> bool:
+    return (second.time_us or 0) - (first.time_us or 0) <= ROUNDING
+
+
+def _limit(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
+    """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
+    shown = next((count.threshold for count in counts if count.threshold), None)
+    text = shown or migration_threshold_of(incident, resource)
+    return None if text is None else _number(text)
+
+
+def _number(text: str) -> int:
+    return INFINITY if "INFINITY" in text.upper() else min(int(text[:9]), INFINITY) if text.isdecimal() else 0
+
+
+def _is_reached(count: FailCount, limit: int | None) -> bool:
+    return limit != 0 and _number(count.value) >= (limit or INFINITY)
+
+
+def _by_counts(events: list[Event], limit: int | None) -> Iterator[Reading]:
+    """Yield when the fail counts of all operations together reached the threshold."""
+    counts: dict[tuple[str | None, int | None], int] = {}
+    for event in events:
+        if event.kind == "fail-count" and event.value != "value++":
+            counts[event.operation, event.interval_ms] = _number(event.value or "")
+            if limit != 0 and _number(event.value or "") and sum(counts.values()) >= (limit or INFINITY):
+                yield _reading(event, "failures")
+        elif event.kind == "resource-cleaned":
+            counts.clear()
+
+
+def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[Reading]:
+    """Yield that a resource was not banned when it started."""
+    places = history_of(incident).periods.get(resource, {})
+    for periods in (places.get(node, ()),) if node else places.values():
+        starts = (period for period in periods if period.operation == "start" and period.role)
+        yield from (seen(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us)

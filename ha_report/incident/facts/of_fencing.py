@@ -1,0 +1,156 @@
+"""Facts on fencing: the request, each device that was tried, and the result.  A request is no result."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.event_lookups import distinct_events, events_of, logged_about
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
+from ha_report.incident.grouping import grouped, in_runs
+from ha_report.incident.history.absences import absences
+from ha_report.incident.history.bounds import Bounds, at, within
+from ha_report.incident.history.listing import last_status
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fencing import (
+    FenceRequest,
+    Fencing,
+    device_worked,
+    fence_requests,
+    fencings,
+    follows_new_membership,
+    is_unfencing,
+    worked,
+)
+from ha_report.incident.operations.fenced_for_failure import blamed_failure
+from ha_report.incident.tolerances import FENCING_DEVICE, ROUNDING
+
+
+@per_incident
+def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
+    """Return the fact of each request to fence a node."""
+    requests = sorted(
+        (each for own in fence_requests(incident).values() for each in own), key=lambda each: each.time_us
+    )
+    return dict(zip(requests, numbered(_requested(incident, each) for each in requests), strict=True))
+
+
+def requests(incident: Incident) -> list[Fact]:
+    """Return the requests to fence a node."""
+    return list(request_facts(incident).values())
+
+
+def _requested(incident: Incident, request: FenceRequest) -> Fact:
+    failure = request.decision and blamed_failure(incident, request.decision)
+    return Fact(
+        Kind.FENCING_REQUESTED,
+        at(request.time_us),
+        at(request.last_us),
+        node=request.node,
+        how="client" if request.client else "cluster",
+        detail=request.client,
+        reason=request.decision and request.decision.reason,
+        follows=failed_facts(incident)[failure].id
+        if failure
+        else id_of_absence(incident, request.node, request.time_us),
+        sources=lines(request.line, request.decision),
+    )
+
+
+def devices_tried(incident: Incident) -> list[Fact]:
+    """Return the answers of fence devices; equal ones in a row are one fact."""
+    answers = [
+        event for event in distinct_events(events_of(incident, "fencing-device-result")) if event.node and event.value
+    ]
+    answers = [event for event in answers if not is_unfencing(event)]
+    own = [event for event in answers if event.rc is not None] or answers  # the others repeat these to the originator
+    found = []
+    for (node, device, has_worked), events in grouped(
+        own, lambda event: (event.node, event.value, device_worked(event))
+    ).items():
+        for run in [[event] for event in events] if has_worked else in_runs(events, _is_retry):
+            first, how = run[0], "succeeded" if has_worked else "failed"
+            fact = Fact(
+                Kind.DEVICE_TRIED,
+                at(first.time_us),
+                at(run[-1].time_us),
+                node=node,
+                how=how,
+                detail=device,
+                occurrences=len(run),
+            )
+            found.append(fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=lines(first)))
+    return numbered(found)
+
+
+def _is_retry(run: list[Event], event: Event) -> bool:
+    return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCING_DEVICE
+
+
+def results(incident: Incident, kind: Kind) -> list[Fact]:
+    """Return the fencings that succeeded, those that failed, or those that were confirmed by hand."""
+    return [fact for own in result_facts(incident).values() for fact in own if fact.kind is kind]
+
+
+@per_incident
+def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
+    """Return the facts of each fencing: that it failed, that it succeeded, or first one and then the other."""
+    episodes = {
+        fencing: absent_facts(incident)[absence].id for absence in absences(incident) for fencing in absence.fencings
+    }
+    made = [
+        (
+            fencing,
+            fact._replace(
+                follows=episodes.get(fencing) or (fencing.request and request_facts(incident)[fencing.request].id)
+            ),
+        )
+        for fencing in fencings(incident)
+        for fact in _results(incident, fencing)
+    ]
+    found: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
+    for kind in (Kind.FENCING_FAILED, Kind.FENCED, Kind.FENCING_CONFIRMED):
+        own = sorted((pair for pair in made if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
+        for (fencing, _), fact in zip(own, numbered(fact for _, fact in own), strict=True):
+            found[fencing].append(fact)
+    return found
+
+
+def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
+    failed = [event for event in fencing.results if not worked(event)]
+    if failed and (not fencing.done or (failed[-1].time_us or 0) < fencing.end_us):
+        how = "no device" if fencing.no_device else "timed out" if fencing.timed_out else "error"
+        fact = Fact(
+            Kind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
+        )
+        yield fact._replace(occurrences=fencing.failed_tries, sources=lines(failed[-1]))
+    if fencing.done:
+        kind, by = (
+            Kind.FENCING_CONFIRMED if fencing.by_hand else Kind.FENCED,
+            (fencing.fenced_by,) if fencing.fenced_by else (),
+        )
+        time = _time_of_success(incident, fencing)
+        yield Fact(kind, time, time, node=fencing.node, others=by, sources=lines(fencing.results[0]))
+
+
+def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
+    """Return when a node was fenced.  A result that came with a new membership may have waited for it."""
+    since_us = fencing.request.time_us if fencing.request else fencing.end_us - FENCING_DEVICE
+    answers = logged_about(incident, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
+    if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(incident, fencing.end_us):
+        return at(fencing.end_us)
+    return within(since_us, fencing.end_us)
+
+
+def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
+    """Return when a failed fencing no longer mattered: a later one succeeded, or the node joined."""
+    if fencing.done or fencing.rejoined_us:
+        return at(fencing.end_us if fencing.done else fencing.rejoined_us)
+    later = (each for each in fencings(incident) if each.node == fencing.node and each.end_us > fencing.end_us)
+    if done := next((each for each in later if each.done), None):
+        return at(done.end_us)
+    status = last_status(incident)
+    state = status.node_states.get(fencing.node, "unclean") if status else "unclean"
+    if status and "unclean" not in state and state != "offline" and (status.time_us or 0) > fencing.end_us:
+        return within(fencing.end_us, status.order_us)
+    return None

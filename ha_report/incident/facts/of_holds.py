@@ -1,0 +1,164 @@
+"""Facts on what kept a resource off a node, or kept the cluster from acting on it."""
+
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import ADDED, CONSTRAINT, DELETED
+from ha_report.incident.configuration_lookups import FALSE, configurations, primitives_in
+from ha_report.incident.constraints import MINUS_INFINITY, constraints, is_of_promotion
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.of_failures import bans_by_failures, failure_effects
+from ha_report.incident.facts.of_outages import outages
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.bounds import Bounds, at, within
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.model import Span
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.switches import (
+    Reading,
+    changes_of_setting,
+    cluster_maintenance,
+    configuration_changes,
+    of_change,
+    seen,
+    switched,
+    times_on,
+)
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Source, base_name
+
+_BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+
+
+def bans(incident: Incident) -> list[Fact]:
+    """Return when failures or a location constraint kept a resource off a node."""
+    return numbered([*bans_by_failures(incident), *_by_constraints(incident)])
+
+
+def _by_constraints(incident: Incident) -> Iterator[Fact]:
+    readings: dict[tuple[str | None, str, str], list[Reading]] = {}
+    for change in configuration_changes(incident)[0]:
+        is_of_constraint = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
+        if is_of_constraint and (ban := _BAN.fullmatch(change.after or change.before or "")):
+            key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
+            readings.setdefault(key, []).append(of_change(change, is_on=change.effect == ADDED))
+    lasting: dict[tuple[str | None, str, str], Source] = {
+        (row.id, name, row.node): row.source
+        for row in constraints(incident, "location")
+        if row.node and row.score in MINUS_INFINITY and not is_of_promotion(row)
+        for name in row.resources
+    }
+    has_constraints = any(each.source_format == "cib" or each.constraints for each in configurations(incident))
+    for key in dict.fromkeys([*readings, *lasting]):
+        own = readings.get(key, [])
+        if has_constraints and not (own and own[-1].is_on == (key in lasting)):
+            own.append(seen(incident.window_us[1], lasting.get(key), is_on=key in lasting))
+        for on in times_on(own):
+            yield Fact(
+                Kind.BANNED, on.begin, on.end, key[1], key[2], how="constraint", detail=key[0], sources=on.sources
+            )
+
+
+def holds(incident: Incident) -> list[Fact]:
+    """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
+    return numbered([*_unwanted(incident), *_unmanaged(incident), *_by_on_fail(incident), *_without_quorum(incident)])
+
+
+def _unwanted(incident: Incident) -> Iterator[Fact]:
+    status_files = {snapshot.file for snapshot in incident.snapshots}
+    for name, spans in history_of(incident).unwanted.items():
+        for span in (each for each in spans if _is_real(each, status_files)):
+            begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
+            begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
+            yield Fact(
+                Kind.HELD, begin, None if span.lasts else at(end_us), name, how=span.what, sources=lines(span.source)
+            )
+
+
+def _is_real(span: Span, status_files: set[str]) -> bool:
+    """Say whether a resource was disabled or deleted: a status also lacks one before it is added, and on a node that was away."""
+    return span.lasts or span.what != REMOVED or span.source is None or span.source.file not in status_files
+
+
+def _unmanaged(incident: Incident) -> Iterator[Fact]:
+    readings: dict[str, list[Reading]] = {}
+    for subject, changes in changes_of_setting(incident, "meta is-managed").items():
+        for name in primitives_in(incident, subject):
+            readings.setdefault(name, []).extend(switched(changes, FALSE))
+    status = last_status(incident)
+    is_maintained = any(on.end is None for on in cluster_maintenance(incident))
+    maintained = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
+    for row in status.snapshot.resources if status and not is_maintained else ():
+        if row.managed is False and not (row.failed or row.blocked or row.node in maintained):
+            readings.setdefault(base_name(row.id), []).append(
+                seen(status and status.time_us, status and status.source, is_on=True)
+            )
+    for name, own in readings.items():
+        yield from (
+            Fact(Kind.HELD, on.begin, on.end, name, how="unmanaged", sources=on.sources) for on in times_on(own)
+        )
+
+
+def _by_on_fail(incident: Incident) -> Iterator[Fact]:
+    lasting = set()
+    for on_fail, how in (("block", "blocked"), ("stop", "stopped by on-fail")):
+        for failed, end in failure_effects(incident, on_fail):
+            lasting |= {(failed.resource, failed.node)} if end is None else set()
+            yield Fact(
+                Kind.HELD,
+                failed.begin,
+                end,
+                failed.resource,
+                failed.node,
+                how=how,
+                follows=failed.id,
+                sources=failed.sources,
+            )
+    status = last_status(incident)
+    for row in incident.resources if status else ():
+        if status and row.blocked and row.failed and (base_name(row.id), row.node) not in lasting:
+            yield Fact(
+                Kind.HELD,
+                Bounds(None, status.time_us),
+                None,
+                base_name(row.id),
+                row.node,
+                how="blocked",
+                sources=(status.source,),
+            )
+
+
+def _without_quorum(incident: Incident) -> Iterator[Fact]:
+    """Yield the starts that the scheduler held back, of resources that were down: another side may have run them."""
+    plans = events_of(incident, "action-planned")
+    blocked = (
+        plan
+        for plan in plans
+        if plan.operation == "Start" and "quorum" in (plan.reason or "") and "(blocked)" in (plan.reason or "")
+    )
+    by_resource = grouped(blocked, lambda plan: base_name(plan.resource or ""))
+    down = grouped(outages(incident, Kind.DOWN), lambda fact: fact.resource) if by_resource else {}
+    for name, own in by_resource.items():
+        times = TimeIndex(own, lambda plan: (plan.time_us or 0, plan.time_us or 0))
+        for outage in down.get(name, ()):
+            if during := times.touching(outage.time_us or 0, outage.span[1]):
+                end = (
+                    within(during[-1].time_us, outage.end.latest_us)
+                    if outage.end
+                    else _without_end(incident, during[-1].time_us)
+                )
+                yield Fact(
+                    Kind.HELD,
+                    at(during[0].time_us),
+                    end,
+                    name,
+                    how="no quorum",
+                    follows=outage.id,
+                    sources=lines(during[0]),
+                )
+
+
+def _without_end(incident: Incident, last_us: int | None) -> Bounds | None:
+    return None if incident.cluster.quorum is False else Bounds(last_us, None)

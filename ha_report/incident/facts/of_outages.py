@@ -1,0 +1,297 @@
+"""Facts on services that ran nowhere or twice, and on their moves and restarts."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, pairwise
+
+from ha_report.incident.configuration_lookups import multi_node_resources, serves
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.of_cluster import without_quorum
+from ha_report.incident.facts.of_failures import last_failure
+from ha_report.incident.facts.of_nodes import absent, id_of_absence
+from ha_report.incident.facts.of_runs import Run, runs_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, all_gaps_of
+from ha_report.incident.history.last_state import is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.model import Cause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.witnesses import is_witnessed, may_have_run_until
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import base_name
+from ha_report.incident.tolerances import ROUND_TRIP, ROUNDING
+
+
+def outages(incident: Incident, kind: Kind) -> list[Fact]:
+    """Return when resources ran nowhere, or with UNSEEN when the files do not show whether they ran."""
+    return _outages(incident)[kind]
+
+
+@per_incident
+def _outages(incident: Incident) -> dict[Kind, list[Fact]]:
+    names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
+    found = [fact for name in names for fact in _of_resource(incident, name)]
+    return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (Kind.DOWN, Kind.UNSEEN)}
+
+
+def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
+    runs, gaps = _Runs(runs_of(incident, Kind.RAN).get(name, [])), all_gaps_of(incident, name)
+    stopped = Bounds()
+    for before, gap in zip([None, *gaps], gaps, strict=False):
+        continues = before is not None and before.end_us == gap.begin_us and not runs.begun_at(gap.begin_us)
+        fact = _of_gap(incident, gap, runs, continues=continues)
+        stopped = stopped if continues else fact.begin
+        yield from _as_witnessed(incident, fact, stopped.latest_us)
+    is_down = is_down_now(incident, name)
+    if is_down is not False and not (gaps and gaps[-1].end_us is None):
+        fact = _at_the_end(incident, name, runs, is_down=bool(is_down))
+        yield from _as_witnessed(incident, fact, fact.begin.latest_us)
+
+
+def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
+    """Yield an outage; as far as the resource may have run since `stopped_us` without a line, it is only unseen."""
+    end_us, until_us = fact.end.earliest_us if fact.end else _as_of_us(incident), None
+    if fact.kind is Kind.DOWN and stopped_us and end_us and stopped_us <= end_us:
+        until_us = may_have_run_until(incident, fact.resource or "", stopped_us, end_us)
+    elif fact.kind is Kind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
+        until_us = end_us
+    if until_us is None or until_us <= (fact.begin.latest_us or 0):
+        yield fact
+    elif fact.end and (end_us or 0) - until_us <= ROUND_TRIP:
+        yield fact._replace(kind=Kind.UNSEEN)
+    else:
+        begin = within(fact.begin.earliest_us, until_us)
+        if fact.how in ("disabled", "removed"):
+            yield fact._replace(begin=begin, node=None)
+        else:
+            yield fact._replace(kind=Kind.UNSEEN, end=at(until_us))
+            yield fact._replace(begin=begin, node=None, how=None, follows=None)
+
+
+class _Runs:
+    """The runs of one resource, by the times at which the history has them begin and end."""
+
+    def __init__(self, runs: Sequence[Run]) -> None:
+        self._beginning = {run.first.begin_us: run for run in reversed(runs)}
+        self._ended = sorted((run for run in runs if run.fact.end), key=_end_us)
+        ends = [run.fact.end or Bounds() for run in self._ended]
+        self._earliest = list(accumulate((end.earliest_us for end in ends), last_of))
+        self._latest = list(accumulate((end.latest_us for end in ends), last_of))
+
+    def begun_at(self, time_us: int | None) -> Run | None:
+        """Return the run that began at a time."""
+        return None if time_us is None else self._beginning.get(time_us)
+
+    def ended_by(self, time_us: int) -> tuple[Run, Bounds] | None:
+        """Return the last run that had ended at a time, and when all that ended by then had."""
+        place = bisect_right(self._ended, time_us, key=_end_us) - 1
+        if place < 0:
+            return None
+        run = self._ended[place]
+        is_open = run.fact.end is not None and run.fact.end.latest_us is None
+        return run, within(self._earliest[place], None if is_open else self._latest[place])
+
+
+def _end_us(run: Run) -> int:
+    return (run.after.begin_us if run.after else None) or END_OF_TIME
+
+
+def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fact:
+    """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
+    following, ended = (
+        runs.begun_at(gap.end_us),
+        runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None,
+    )
+    end = None if gap.end_us is None else following.fact.begin if following else at(gap.end_us)
+    begin = ended[1] if ended else at(gap.begin_us) if continues else Bounds(None, gap.begin_us)
+    if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
+        begin = within(begin.earliest_us, _as_of_us(incident))
+    is_known = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
+    is_sure = is_known and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
+    how = gap.kind if gap.kind not in (DOWN, UNSURE) else gap.cause and gap.cause.value
+    fact = Fact(Kind.DOWN if is_sure else Kind.UNSEEN, begin, end, gap.resource, how=how, sources=lines(gap.ended_by))
+    if ended:
+        return _with_cause(incident, fact, ended[0])
+    return _after_failed_start(incident, fact) if gap.cause == Cause.FAILURE else fact
+
+
+def _with_cause(incident: Incident, fact: Fact, run: Run) -> Fact:
+    """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
+    node, ended_by = run.first.node, run.ended_by
+    fact = fact._replace(node=node or None, sources=lines(run.after and run.after.source, *fact.sources))
+    if ended_by is None or fact.how in ("disabled", "removed"):
+        return fact
+    if ended_by.cause == Cause.FAILURE:
+        failure = last_failure(incident, run.first.resource, node, _failed_us(incident, run))
+        return fact._replace(how=Cause.FAILURE.value, follows=failure and failure.id)
+    if ended_by.cause == Cause.LOST_NODE:
+        return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
+    time_us = ended_by.begin_us or 0
+    alone = [
+        each
+        for each in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
+        if node in each.others
+    ]
+    if alone and ended_by.cause != Cause.REQUEST:
+        return fact._replace(how="no quorum", follows=alone[0].id)
+    unplanned = _unplanned_absences(incident).touching(time_us, fact.span[1])
+    return fact._replace(follows=unplanned[0].id if unplanned else None)
+
+
+def _failed_us(incident: Incident, run: Run) -> int | None:
+    """Return when the failure that ended a run was reported; systemd sees a unit end before a monitor does."""
+    ended_by = run.ended_by
+    periods = history_of(incident).periods[run.first.resource][run.first.node]
+    if ended_by is None or ended_by.begin_us is None:
+        return None
+    own = periods[bisect_left(periods, ended_by.begin_us, key=lambda period: period.begin_us or 0) :][:3]
+    return next(
+        (each.confirmed_us for each in own if each == ended_by and each.operation == "monitor"), ended_by.begin_us
+    )
+
+
+def _after_failed_start(incident: Incident, fact: Fact) -> Fact:
+    name = fact.resource or ""
+    failed = (
+        last_failure(incident, name, node, fact.end.latest_us if fact.end else None)
+        for node in history_of(incident).periods[name]
+    )
+    first = min(filter(None, failed), key=lambda each: each.time_us or END_OF_TIME, default=None)
+    return fact._replace(follows=first and first.id)
+
+
+def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) -> Fact:
+    """Return that a resource does not run at the end, or is not known to, where no line shows since when."""
+    ended = runs.ended_by(END_OF_TIME)
+    begin = within(ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _as_of_us(incident)))
+    if not is_down:
+        begin = at(begin.earliest_us)
+    how, sources = history_of(incident).unwanted_now(name), whereabouts(incident, name).sources[:1]
+    fact = Fact(Kind.DOWN if is_down else Kind.UNSEEN, begin, None, name, how=how, sources=sources)
+    return _with_cause(incident, fact, ended[0]) if ended else fact
+
+
+def _as_of_us(incident: Incident) -> int | None:
+    status = last_status(incident)
+    return (status.time_us and status.order_us) if status else incident.window_us[1]
+
+
+@per_incident
+def _quorum_losses(incident: Incident) -> TimeIndex[Fact]:
+    return TimeIndex(without_quorum(incident), lambda fact: fact.span)
+
+
+@per_incident
+def _unplanned_absences(incident: Incident) -> TimeIndex[Fact]:
+    """Return the absences that nobody asked for, each from when it may have begun until it surely had."""
+    unplanned = (
+        fact
+        for fact in absent(incident)
+        if fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
+    )
+    return TimeIndex(unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or 0, fact.time_us or 0))
+
+
+def not_promoted(incident: Incident) -> list[Fact]:
+    """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
+    promoted = runs_of(incident, Kind.PROMOTED)
+    names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(incident))])
+    return numbered(fact for name in names for fact in _without_promoted(incident, name, promoted.get(name, [])))
+
+
+def _without_promoted(incident: Incident, name: str, runs: list[Run]) -> Iterator[Fact]:
+    last: Run | None = None  # the run so far that ends last
+    for run in runs:
+        end = last.fact.end if last else None
+        from_us, to_us = (end and end.latest_us) or 0, run.fact.time_us or 0
+        is_gap = 0 < from_us <= to_us and run.fact.how == "started"
+        if last and end and is_gap and is_witnessed(incident, name, from_us, to_us):
+            gap = Fact(Kind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
+            yield _with_cause(incident, gap, last)
+        if last is None or _end_us(run) >= _end_us(last):
+            last = run
+    end = last.fact.end if last else None
+    if name in promoted_nowhere(incident) and (last is None or end is not None):
+        is_known = end and end.latest_us and is_witnessed(incident, name, end.latest_us, _as_of_us(incident) or 0)
+        begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
+        fact = Fact(Kind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
+        yield _with_cause(incident, fact, last) if last else fact
+
+
+def moves(incident: Incident, kind: Kind) -> list[Fact]:
+    """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
+    return numbered(fact for fact in _moves(incident) if fact.kind is kind)
+
+
+@per_incident
+def _moves(incident: Incident) -> list[Fact]:
+    gaps = {(fact.resource, fact.end): fact for kind in (Kind.UNSEEN, Kind.DOWN) for fact in outages(incident, kind)}
+    found: list[Fact] = []
+    for name, runs in runs_of(incident, Kind.RAN).items():
+        is_clone = name in multi_node_resources(incident)
+        for own in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
+            pairs = (
+                (before, after) for before, after in pairwise(own) if _end_us(before) <= (after.first.begin_us or 0)
+            )
+            found += filter(
+                None,
+                (_move(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone) for pair in pairs),
+            )
+    return found
+
+
+def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_clone: bool) -> Fact | None:
+    """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
+    source, target = before.fact.node, after.fact.node
+    fact = Fact(
+        Kind.MOVED,
+        before.fact.end or Bounds(),
+        after.fact.begin,
+        after.fact.resource,
+        target,
+        sources=after.fact.sources[:1],
+    )
+    if (
+        source is None
+        or target is None
+        or (gap and gap.node is None and gap.how != Cause.FAILURE.value)
+        or (gap and gap.how == "disabled")
+    ):
+        return None
+    fact = fact._replace(follows=gap and gap.id)
+    between = _end_us(before), after.fact.begin.earliest_us or 0
+    is_seen = after.fact.how == "started" and (is_clone or is_witnessed(incident, after.first.resource, *between))
+    if source != target:
+        return fact._replace(others=(source,), how="started" if is_seen else "found")
+    has_failed = before.ended_by is not None and before.ended_by.cause == Cause.FAILURE
+    return fact._replace(kind=Kind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
+
+
+def ran_twice(incident: Incident) -> list[Fact]:
+    """Return when a service that is no clone surely ran on two nodes at once."""
+    found: list[Fact] = []
+    for name, runs in runs_of(incident, Kind.RAN).items():
+        if name not in multi_node_resources(incident) and serves(incident, name):
+            found += _overlaps(runs)
+    return numbered(found)
+
+
+def _overlaps(runs: list[Run]) -> Iterator[Fact]:
+    running: list[Fact] = []
+    for fact in (run.fact for run in runs if run.fact.node):
+        running = [
+            each for each in running if each.end is None or (each.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
+        ]
+        for other in (each for each in running if each.node != fact.node):
+            ends = [each.end for each in (fact, other) if each.end]
+            end = (
+                Bounds(first_of(*(each.earliest_us for each in ends)), first_of(*(each.latest_us for each in ends)))
+                if ends
+                else None
+            )
+            sources = (*fact.sources[:1], *other.sources[:1])
+            yield Fact(Kind.RAN_TWICE, fact.begin, end, fact.resource, fact.node, (other.node or "",), sources=sources)
+        running.append(fact)

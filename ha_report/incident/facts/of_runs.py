@@ -1,0 +1,231 @@
+"""Facts on where resources ran and were promoted, with bounds on when each run began and ended."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.event_lookups import END_OF_TIME, events_about, events_of, results_of, time_or_end
+from ha_report.incident.facts.model import Fact, Kind, lines, numbered, order_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.absences import absence_at
+from ha_report.incident.history.bounds import Bounds, first_of, last_of, within
+from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, Cause, Period, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.switches import cluster_maintenance
+from ha_report.incident.history.witnesses import unwatched_times
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import CANCELLED, TIMED_OUT, Event, OcfRc, Source
+from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDING
+
+_REQUESTS = ("action-requested", "operation-requested", "operation-started")
+_BEGINNING = ("start", "migrate_from", "promote")
+_MICROSECONDS_IN_MS = 1000
+
+
+class Run(NamedTuple):
+    """A time in which a resource ran, or was promoted, on a node."""
+
+    fact: Fact  # without an id: where logs are missing, `ran` tells it in parts
+    first: Period
+    ended_by: Period | None  # the first period after it was last known to run: a stop, a failure, the loss of its node
+    after: Period | None  # the first period in which it no longer had its role
+    confirmed_us: int | None  # by the last line or status that shows it
+
+
+@per_incident
+def runs_of(incident: Incident, kind: Kind) -> dict[str, list[Run]]:
+    """Return by resource when it ran, or when it was promoted, in order of time."""
+    has_role: Callable[[Period], bool] = (
+        (lambda period: period.role is not None) if kind is Kind.RAN else (lambda period: period.role == "Promoted")
+    )
+    found = [
+        run
+        for places in history_of(incident).periods.values()
+        for periods in places.values()
+        for run in _runs(incident, kind, periods, has_role)
+    ]
+    found.sort(key=lambda run: order_of(run.fact))
+    return grouped(found, lambda run: run.first.resource)
+
+
+def ran(incident: Incident, kind: Kind) -> list[Fact]:
+    """Return when resources ran on nodes, or when they were promoted there."""
+    runs = (run for own in runs_of(incident, kind).values() for run in own)
+    return numbered(part for run in runs for part in _as_watched(incident, run))
+
+
+def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
+    """Yield a run that a log shows, in parts: without the times in which no log would show its stop."""
+    fact, confirmed_us = run.fact, run.confirmed_us or 0
+    end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
+    is_logged = run.first.operation and fact.node and history_of(incident).times.covers(fact.node, fact.time_us or 0)
+    times = (
+        unwatched_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
+    )
+    for first_us, last_us in times:
+        yield fact._replace(end=Bounds(first_us, None))
+        if fact.end is None and confirmed_us <= first_us:
+            return
+        fact = fact._replace(begin=Bounds(None, last_us), how="found")
+    yield fact
+
+
+def _runs(
+    incident: Incident, kind: Kind, periods: Sequence[Period], has_role: Callable[[Period], bool]
+) -> Iterator[Run]:
+    for is_run, group in groupby(range(len(periods)), key=lambda place: has_role(periods[place])):
+        places = list(group)
+        if not is_run:
+            continue
+        first, last = (
+            periods[places[0]],
+            max((place for place in places if periods[place].state in RUNS), default=places[0]),
+        )
+        following = periods[last + 1 : places[-1] + 4]
+        after = periods[places[-1] + 1] if places[-1] + 1 < len(periods) else None
+        begin = _begin(incident, periods[places[0] - 1] if places[0] else None, first)
+        end = _end(incident, periods[last], following, has_role)
+        end = _without_monitor(incident, begin, end)
+        end = end and within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
+        how = "started" if first.operation in _BEGINNING else "found"
+        fact = Fact(
+            kind,
+            begin,
+            end,
+            first.resource,
+            first.node or None,
+            how=how,
+            sources=lines(first.source, after and after.source),
+        )
+        yield Run(fact, first, next(iter(following), None), after, periods[last].confirmed_us)
+
+
+def _begin(incident: Incident, before: Period | None, first: Period) -> Bounds:
+    if first.is_exact and first.operation in _BEGINNING:
+        return within(_requested_us(incident, first, before) or first.begin_us, first.begin_us)
+    is_known = before is not None and (before.state in DOES_NOT_RUN or before.state in RUNS)
+    return within(before.begin_us if before and is_known else None, first.begin_us)
+
+
+def _end(
+    incident: Incident, last: Period, following: Sequence[Period], has_role: Callable[[Period], bool]
+) -> Bounds | None:
+    """Return when a run ended: after it was last known to run, and before it was first known not to."""
+    if not following:
+        return None
+    earliest_us = _last_known_us(incident, last, following[0])
+    for period in following:
+        if period.cause == Cause.LOST_NODE and (absence := absence_at(incident, period.node, period.begin_us or 0)):
+            is_first = period is following[0]
+            halt = absence.halt
+            return within(
+                last_of(halt.earliest_us, last.begin_us) if is_first and halt.earliest_us else earliest_us,
+                halt.latest_us or _found_stopped_us(following),
+            )
+        if period.state in DOES_NOT_RUN or (period.state in RUNS and not has_role(period)):
+            return within(earliest_us, _done_us(incident, period))
+        if period.state in RUNS:
+            break
+    return Bounds(earliest_us, None)
+
+
+def _found_stopped_us(following: Sequence[Period]) -> int | None:
+    """Return when the resource of a lost node was next known not to run there."""
+    known = next((period for period in following if period.state in (*DOES_NOT_RUN, *RUNS)), None)
+    return known.begin_us if known and known.state in DOES_NOT_RUN else None
+
+
+def _last_known_us(incident: Incident, last: Period, after: Period) -> int | None:
+    """Return until when a resource surely ran, by what ended its last good period."""
+    if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
+        return last.end_us if after.state == State.UNKNOWN else last_of(last.confirmed_us, last.begin_us)
+    if after.operation == "monitor":
+        return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
+    return _requested_us(incident, after, last) or after.begin_us
+
+
+def _last_good_check(incident: Incident, last: Period, failed: Period) -> int | None:
+    """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
+    time_us = failed.begin_us or 0
+    results = _results(incident, failed.resource).get(failed.node, [])
+    place = bisect_left(results, time_us, key=time_or_end)
+    own = results[place] if place < len(results) and results[place].operation == "monitor" else None
+    before = next((results[each] for each in range(place - 1, -1, -1) if results[each].status != CANCELLED), None)
+    known_us = last_of(
+        last.begin_us, before.time_us if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED) else None
+    )
+    interval_us = _interval_us(incident, failed, own)
+    is_first_run = (_requested_us(incident, failed, None) or 0) > (known_us or 0) or (
+        place and results[place - 1].status == CANCELLED
+    )
+    if interval_us is None or is_first_run:
+        return known_us
+    return last_of(known_us, time_us - interval_us - MONITOR_RUN - _timeout_us(incident, failed, own))
+
+
+def _interval_us(incident: Incident, failed: Period, result: Event | None) -> int | None:
+    """Return the interval of a failed monitor; syslog lacks it, so then the longest that is configured."""
+    resource = resource_of(incident, failed.resource)
+    configured = [each.interval_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
+    interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
+    return interval_ms * _MICROSECONDS_IN_MS or None
+
+
+def _timeout_us(incident: Incident, failed: Period, result: Event | None) -> int:
+    """Return how long a monitor that timed out had run; the others are quick."""
+    if result is None or result.status != TIMED_OUT:
+        return 0
+    resource = resource_of(incident, failed.resource)
+    limits = [each.timeout_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
+    return max(limits, default=0) * _MICROSECONDS_IN_MS or LONGEST_OPERATION
+
+
+def _requested_us(incident: Incident, period: Period, before: Period | None) -> int | None:
+    """Return when the operation was requested whose result began a period, if that was after `before` began."""
+    requests = _requests(incident, period.resource).get((period.node, period.operation), [])
+    time_us = period.begin_us or 0
+    since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before else 0)
+    place = bisect_right(requests, time_us, key=time_or_end)
+    return requests[place - 1].time_us if place and (requests[place - 1].time_us or 0) >= since_us else None
+
+
+def _done_us(incident: Incident, period: Period) -> int | None:
+    """Return by when a stop was done.  Without the node's own log it counts from its request, and the DC's next step proves it."""
+    requests = _requests(incident, period.resource).get((period.node, period.operation), [])
+    place = bisect_left(requests, period.begin_us or 0, key=time_or_end)
+    if not any(Source(each.file, each.line) == period.source for each in requests[place : place + 3]):
+        return period.begin_us
+    after_us = (period.begin_us or 0) + 1
+    steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
+    later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
+    return first_of(*(events[place].time_us for events, place in later if place < len(events))) or period.begin_us
+
+
+def _without_monitor(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
+    """Return the end of a run that maintenance mode outlasted: nothing shows that the resource ran once its monitor stopped."""
+    until_us = (end.earliest_us or 0) if end else END_OF_TIME
+    for span in cluster_maintenance(incident):
+        is_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
+        is_over = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
+        if is_begun and not is_over:
+            return within(last_of(span.begin.earliest_us, begin.latest_us), end and end.latest_us)
+    return end
+
+
+@per_incident
+def _requests(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
+    return grouped(
+        events_about(incident, [resource], *_REQUESTS), lambda event: (event.node or event.writer, event.operation)
+    )
+
+
+@per_incident
+def _results(incident: Incident, resource: str) -> dict[str | None, list[Event]]:
+    return grouped(results_of(incident, resource), lambda event: event.node)
+
+
+@per_incident
+def _ends_of_units(incident: Incident) -> set[Source]:
+    return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}

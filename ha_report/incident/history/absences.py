@@ -1,0 +1,361 @@
+"""The absences of each node.  Each is one episode, from the last sign of life to the return, and they do not overlap."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from enum import Enum
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of, logged_by
+from ha_report.incident.grouping import Row, grouped
+from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends, panic_of
+from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.model import Membership, NodePeriod
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.boots import boots_by_node
+from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings
+from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.incident.nodes.members_left import times_as_member
+from ha_report.incident.nodes.partitions import Partition, departures_from_cluster, partitions
+from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
+from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
+from ha_report.incident.tolerances import CLOCKS, FENCING_PENDING, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
+
+
+class Onset(Enum):
+    """How an absence began."""
+
+    REQUEST = "request"  # its cluster, or the machine, was shut down
+    FENCED = "fenced"  # it ran until it was fenced
+    CUT_OFF = "cut off"  # it kept running, on the smaller side of a split
+    PANIC = "panic"
+    WATCHDOG = "watchdog"
+    ABRUPT = "abrupt"  # its own log ends without a word
+    LOST = "lost"  # other nodes lost it, and nothing shows whether it kept running
+    LEFT = "left"  # it sent a leave message, and no line shows a shutdown
+    UNKNOWN = "unknown"  # only a status, a fencing or its next start shows that it was away
+
+
+_OF_ENDING = {
+    Ending.REQUEST: Onset.REQUEST,
+    Ending.FENCING: Onset.FENCED,
+    Ending.WATCHDOG: Onset.WATCHDOG,
+    Ending.PANIC: Onset.PANIC,
+    Ending.ABRUPT: Onset.ABRUPT,
+}
+_OF_STATE = {
+    Membership.SHUT_DOWN: Onset.REQUEST,
+    Membership.LEFT: Onset.LEFT,
+    Membership.CUT_OFF: Onset.CUT_OFF,
+    Membership.LOST: Onset.LOST,
+}
+_WENT_DOWN = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
+_BEFORE_ABSENCE = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
+_STARTS_OF_LAYER = ("Corosync Cluster ", "Starting heartbeat")
+
+
+class Absence(NamedTuple):
+    """A time in which a node was no member of the cluster, with all that happened to it meanwhile."""
+
+    node: str
+    onset: Onset
+    begin: Bounds  # when it went down, left, or lost contact
+    end: Bounds | None  # when it was a member again; None: it is away when the files end
+    halt: Bounds  # when whatever still ran on it stopped; the latest time is None if it may have run on
+    periods: tuple[NodePeriod, ...]
+    departure: Departure | None = None  # what other nodes reported
+    last_sign: Event | None = None  # its last line before it went down
+    request: FenceRequest | None = None
+    fencings: tuple[Fencing, ...] = ()
+    boots: tuple[BootEnd, ...] = ()  # each boot, with how the one before it ended
+
+    @property
+    def noticed_us(self) -> int | None:
+        """When the cluster, or a status, first had it as away."""
+        return self.periods[0].begin_us
+
+    @property
+    def fenced(self) -> Fencing | None:
+        """The first fencing that succeeded, or was confirmed by hand."""
+        return next((fencing for fencing in self.fencings if fencing.done), None)
+
+    @property
+    def observers(self) -> tuple[str, ...]:
+        """The nodes that reported its loss."""
+        reports = self.departure.reports if self.departure else ()
+        return tuple(sorted({report.writer for report in reports if report.writer}))
+
+
+@per_incident
+def absences(incident: Incident) -> tuple[Absence, ...]:
+    """Return the absences of all nodes in order of time."""
+    found = (absence for node in history_of(incident).nodes for absence in absences_of(incident, node))
+    return tuple(sorted(found, key=lambda absence: absence.begin.time_us or 0))
+
+
+@per_incident
+def absences_of(incident: Incident, node: str) -> list[Absence]:
+    """Return the absences of a node in order of time."""
+    runs = list(_runs(incident, node))
+    spans = list(_spans(runs))
+    departures = _by_episode(spans, _departures(incident).get(node, []), lambda each: each.time_us)
+    requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda each: each.time_us)
+    fenced = _by_episode(spans, _fencings(incident).get(node, []), lambda each: each.end_us)
+    boots = _by_episode(spans, boots_by_node(incident).get(node, []), lambda each: each.time_us)
+    found = []
+    for number, run in enumerate(runs):
+        ends = tuple(boot_ends(incident)[boot] for boot in boots[number])
+        known = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
+        known = known._replace(departure=next(iter(departures[number]), None))
+        found.append(_completed(incident, _with_fencings(known, requests[number], fenced[number]), run))
+    return found
+
+
+def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | None:
+    """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed."""
+    own = absences_of(incident, node) if node else []
+    place = bisect_right(own, time_us, key=_end_us)
+    if place < len(own) and (first_of(own[place].begin.earliest_us, own[place].noticed_us) or 0) - CLOCKS <= time_us:
+        return own[place]
+    return None
+
+
+def is_view_of_minority(incident: Incident, absence: Absence) -> bool:
+    """Say whether most nodes were lost together, and nothing shows them down: those that report it may be cut off."""
+    if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(incident):
+        return False
+    nodes = [node for node in history_of(incident).nodes if node not in remote_nodes(incident)]
+    away = (absence_at(incident, node, absence.noticed_us or 0) for node in nodes)
+    return 2 * sum(each is not None and each.onset is Onset.LOST and not each.fenced for each in away) > len(nodes)
+
+
+def _end_us(absence: Absence) -> int:
+    return absence.end.latest_us or END_OF_TIME if absence.end else END_OF_TIME
+
+
+class _Run(NamedTuple):
+    before: NodePeriod | None
+    periods: tuple[NodePeriod, ...]
+    after: NodePeriod | None
+
+
+def _runs(incident: Incident, node: str) -> Iterator[_Run]:
+    """Yield the periods between two times as a member, from the first that shows the node away."""
+    periods = history_of(incident).nodes.get(node, ())
+    places = range(len(periods))
+    for is_there, group in groupby(places, key=lambda place: _is_there(incident, periods[place])):
+        run = list(group)
+        first = None if is_there else next((place for place in run if _begins_absence(incident, periods, place)), None)
+        if first is not None:
+            after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
+            yield _Run(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
+
+
+def _is_there(incident: Incident, period: NodePeriod) -> bool:
+    """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
+    if period.state != Membership.CUT_OFF:
+        return period.state == Membership.ONLINE
+    during = _splits(incident).touching(period.begin_us or 0, period.end_us or END_OF_TIME)
+    return not any(period.node in partition.cut_off for partition in during)
+
+
+def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], place: int) -> bool:
+    period = periods[place]
+    if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
+        return place > 0 and periods[place - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
+    if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
+        return place == len(periods) - 1 and not _is_shown_online(incident, period.node)
+    if period.state == Membership.BOOTED and place == 0:  # the logs begin with a boot
+        return all(later.state != Membership.ONLINE for later in periods)
+    return period.state not in _BEFORE_ABSENCE
+
+
+def _is_shown_online(incident: Incident, node: str) -> bool:
+    return any(row.name == node and "(online)" in (row.state or "") for row in incident.nodes)
+
+
+def _spans(runs: Sequence[_Run]) -> Iterator[int]:
+    """Yield when each absence ended: all that happened to the node since the one before belongs to it, or to none."""
+    return ((run.after.begin_us if run.after else None) or END_OF_TIME for run in runs)
+
+
+def _by_episode(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
+    found: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
+    for row in rows:
+        found[bisect_left(ends_us, time_of(row))].append(row)
+    return found
+
+
+def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
+    """Return an absence with its fencings; those that had ended before it began were about a member."""
+    since_us = (absence.noticed_us or 0) - FENCING_PENDING
+    own = tuple(
+        each
+        for each in attempts
+        if each.end_us >= since_us and (each.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
+    )
+    answered = {each.request for each in attempts if each not in own}
+    asked = (each for each in requests if each not in answered and each.last_us >= since_us)
+    return absence._replace(
+        fencings=own, request=next((each.request for each in own if each.request), None) or next(asked, None)
+    )
+
+
+def _completed(incident: Incident, absence: Absence, run: _Run) -> Absence:
+    restart_us = _restart_us(absence)
+    until_us = first_of(restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _end_time(run))
+    absence = absence._replace(last_sign=last_line(incident, absence.node, until_us or END_OF_TIME - 1))
+    absence = absence._replace(onset=_onset(incident, absence, run), end=_end(incident, absence, run))
+    begin = _begin(incident, absence, run)
+    return absence._replace(begin=begin, halt=_halt(absence, begin))
+
+
+def _end_time(run: _Run) -> int | None:
+    return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
+
+
+def _restart_us(absence: Absence) -> int | None:
+    """Return when the machine booted, or its cluster started, for the first time in an absence."""
+    starts = (period.begin_us for period in absence.periods if period.state == Membership.STARTING)
+    return first_of(*(end.boot.time_us for end in absence.boots), *starts)
+
+
+def _alive_us(absence: Absence) -> int | None:
+    """Return the time of the last line of a node before it went down."""
+    logged_us = absence.boots[0].boot.last_us if absence.boots else None
+    return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
+
+
+def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
+    first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
+    ending = absence.boots[0].how if absence.boots else Ending.UNKNOWN
+    if _has_quit_on_late_news(incident, absence, run):
+        return Onset.LEFT
+    if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
+        decision = absence.request and absence.request.decision
+        was_sound = decision and decision.reason and "remote connection" not in decision.reason
+        return Onset.FENCED if was_sound else Onset.UNKNOWN
+    if first.state == Membership.FENCED:
+        was_up = run.before is not None and (run.before.state != Membership.UNCLEAN or run.before.is_exact)
+        # A status lists a fencing without its reason: the node may have been down long before.
+        is_reset = fenced is None or not (fenced.by_hand or (fenced.only_listed and absence.request is None))
+        return (
+            Onset.FENCED
+            if was_up and is_reset and run.before and run.before.state != Membership.UNKNOWN
+            else Onset.UNKNOWN
+        )
+    if first.state in (Membership.BOOTED, Membership.STARTING):
+        return _OF_ENDING.get(ending, Onset.UNKNOWN)
+    if first.state != Membership.LOST or departure is None:
+        return _OF_STATE.get(first.state, Onset.UNKNOWN)
+    if ending in (Ending.PANIC, Ending.WATCHDOG, Ending.REQUEST):
+        return _OF_ENDING[ending]
+    if panic_of(incident, absence.node, departure.time_us, departure.time_us):
+        return Onset.PANIC
+    return Onset.ABRUPT if _has_fallen_silent(incident, absence, departure) else Onset.LOST
+
+
+def _has_quit_on_late_news(incident: Incident, absence: Absence, run: _Run) -> bool:
+    """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
+    time_us = absence.noticed_us or 0
+    is_told = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
+    has_restarted = logged_by(incident, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
+    return bool(run.before and is_told and has_restarted)
+
+
+def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:
+    """Say whether the node's own log is there, and ends before the others noticed anything."""
+    has_log = last_own_line(incident, absence.node, departure.time_us) is not None
+    has_log = has_log or (bool(absence.boots) and absence.boots[0].how is Ending.ABRUPT)
+    silent_us = silent_since(incident, departure)
+    since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
+    has_last_words = logged_by(incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
+    return has_log and not has_last_words and (_alive_us(absence) or 0) <= silent_us + CLOCKS
+
+
+def _begin(incident: Incident, absence: Absence, run: _Run) -> Bounds:
+    first, departure = absence.periods[0], absence.departure
+    if absence.onset is Onset.FENCED:
+        done_us = absence.fenced.end_us if absence.fenced else None
+        asked_us = absence.request.time_us if absence.request else None
+        return within(last_of(_alive_us(absence), asked_us), first_of(done_us, first.begin_us, _restart_us(absence)))
+    if absence.onset is Onset.LEFT and first.is_exact:
+        return at(first.begin_us)
+    if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
+        is_noticed = departure is not None and has_lost_connection(departure.reports)
+        checked_us = last_good_check(incident, absence.node, first.begin_us or 0) if is_noticed else None
+        return within(last_of(checked_us, run.before and run.before.begin_us), first.begin_us)
+    if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
+        silent_us = silent_since(incident, departure)
+        if absence.onset in _WENT_DOWN:
+            alive_us = last_of(_alive_us(absence), in_ring_until(incident, departure))
+            return within(alive_us, first_of(last_of(silent_us, alive_us), first.begin_us, _restart_us(absence)))
+        seen = last_line(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
+        has_own_log = history_of(incident).times.has_log(absence.node)  # which may go on after it was cut off
+        seen_us = None if has_own_log or seen is None else seen.time_us
+        return within(last_of(in_ring_until(incident, departure), seen_us, departure.since_us or None), silent_us)
+    if first.is_exact and first.state in (Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.CUT_OFF):
+        return at(first.begin_us)
+    if run.before is None or run.before.state != Membership.ONLINE:
+        return Bounds(None, first.begin_us)
+    is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
+    seen_us = _alive_us(absence) if is_unnoticed else run.before.end_us
+    return within(seen_us or run.before.begin_us, first.begin_us)
+
+
+def _halt(absence: Absence, begin: Bounds) -> Bounds:
+    if absence.onset in (*_WENT_DOWN, Onset.FENCED):
+        return begin
+    booted_us = absence.boots[0].boot.time_us if absence.boots else None
+    fenced = absence.fenced
+    asked_us = None
+    if (
+        absence.onset is Onset.CUT_OFF
+        and fenced
+        and not fenced.by_hand
+        and absence.boots
+        and absence.boots[0].how is Ending.FENCING
+    ):
+        asked_us = absence.request.time_us if absence.request else None
+    return within(
+        last_of(begin.earliest_us, _alive_us(absence), asked_us), first_of(fenced and fenced.end_us, booted_us)
+    )
+
+
+def _end(incident: Incident, absence: Absence, run: _Run) -> Bounds | None:
+    last, after = absence.periods[-1], run.after
+    if after is None:
+        return None if last.state != Membership.UNKNOWN else Bounds(last.begin_us, None)
+    if not after.is_exact or last.state == Membership.UNKNOWN:
+        return within(last.begin_us, after.begin_us)
+    joins = times_as_member(incident, absence.node)
+    place = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
+    back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[place : place + 1]), None)
+    if back_us is None or abs(back_us - (after.begin_us or 0)) > LOSS_REPORTED:
+        return at(after.begin_us)
+    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it can be its own DC first
+
+
+@per_incident
+def _departures(incident: Incident) -> dict[str, list[Departure]]:
+    return grouped(departures_from_cluster(incident), lambda departure: departure.node)
+
+
+@per_incident
+def _fencings(incident: Incident) -> dict[str, list[Fencing]]:
+    return grouped(fencings(incident), lambda fencing: fencing.node)
+
+
+@per_incident
+def _splits(incident: Incident) -> TimeIndex[Partition]:
+    return TimeIndex(partitions(incident), lambda each: (each.begin_us, each.end_us or END_OF_TIME))
+
+
+@per_incident
+def _layer_starts(incident: Incident) -> set[Source]:
+    starts = events_of(incident, "stack-started")
+    return {
+        Source(event.file, event.line) for event in starts if any(words in event.text for words in _STARTS_OF_LAYER)
+    }

@@ -1,0 +1,45 @@
+"""A time that is known to lie between two others."""
+
+from typing import NamedTuple
+
+
+class Bounds(NamedTuple):
+    """When something happened: neither before `earliest_us` nor after `latest_us`.  None: the files set no limit."""
+
+    earliest_us: int | None = None
+    latest_us: int | None = None
+
+    @property
+    def time_us(self) -> int | None:
+        """The one time that stands for both, in a list or a picture: by when it had happened, if that is known."""
+        return self.earliest_us if self.latest_us is None else self.latest_us
+
+    @property
+    def width_us(self) -> int | None:
+        """How far apart the limits are; None if one is missing."""
+        return None if self.earliest_us is None or self.latest_us is None else self.latest_us - self.earliest_us
+
+
+UNKNOWN_TIME = Bounds()
+
+
+def at(time_us: int | None) -> Bounds:
+    """Return the bounds of a time that a line gives."""
+    return Bounds(time_us, time_us)
+
+
+def within(earliest_us: int | None, latest_us: int | None) -> Bounds:
+    """Return bounds; clocks and rounding can put the earliest time after the latest, which then counts."""
+    if earliest_us is not None and latest_us is not None:
+        earliest_us = min(earliest_us, latest_us)
+    return Bounds(earliest_us, latest_us)
+
+
+def last_of(*times_us: int | None) -> int | None:
+    """Return the last of the times that are known."""
+    return max((time_us for time_us in times_us if time_us is not None), default=None)
+
+
+def first_of(*times_us: int | None) -> int | None:
+    """Return the first of the times that are known."""
+    return min((time_us for time_us in times_us if time_us is not None), default=None)

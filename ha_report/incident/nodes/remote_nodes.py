@@ -1,0 +1,76 @@
+"""Pacemaker Remote and guest nodes.  Each is a member while the resource of its name, the connection, runs.
+
+Sources: `remote_node_up()` and `remote_node_down()` of daemons/controld/controld_remote_ra.c.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.event_lookups import between, distinct_events, events_of, results_of, written_by
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import CANCELLED, PENDING, Event, OcfRc
+from ha_report.incident.nodes.members_left import GONE
+from ha_report.incident.tolerances import LOSS_REPORTED, ROUNDING
+
+_MICROSECONDS_IN_MS = 1000
+_CONTROLLERS = ("crmd", "pacemaker-controld", None)
+
+
+@per_incident
+def remote_nodes(incident: Incident) -> frozenset[str]:
+    """Return the nodes that a status calls remote, or that have the name of a resource and run no controller."""
+    shown = (node for snapshot in incident.snapshots for node in snapshot.nodes)
+    found = {node.name for node in shown if not {"remote", "guest"}.isdisjoint(node.roles)}
+    found |= {event.node for event in events_of(incident, "remote-node-lost") if event.node}
+    for node in {event.node for event in events_of(incident, "node-state") if event.node}:
+        if results_of(incident, node) and not written_by(incident, node, ("operation-result", "controller-state")):
+            found.add(node)
+    return frozenset(found)
+
+
+def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> list[Event]:
+    """Return in order the lines on which a remote node went or came, as "node-state" events.
+
+    The controller may report a loss only after the fencing, so the failure of the connection counts, too.
+    """
+    own = [report for report in reports if report.program in _CONTROLLERS]
+    states = [report for report in own if report.value not in GONE or _is_real_loss(incident, report, own)]
+    return sorted(
+        [*states, *_of_connection(incident, node)], key=lambda each: (each.time_us or 0, each.file, each.line)
+    )
+
+
+def has_lost_connection(reports: Iterable[Event]) -> bool:
+    """Say whether the reports on a remote node's departure have a failure of its connection."""
+    return any(report.operation == "monitor" for report in reports)
+
+
+def last_good_check(incident: Incident, node: str, failed_us: int) -> int | None:
+    """Return a time at which a remote node still answered, if the monitor of its connection is configured."""
+    connection = resource_of(incident, node)
+    monitors = [each for each in (connection.operations if connection else ()) if each.name == "monitor"]
+    waits_ms = [each.interval_ms + each.timeout_ms for each in monitors if each.interval_ms and each.timeout_ms]
+    return failed_us - max(waits_ms) * _MICROSECONDS_IN_MS if waits_ms else None
+
+
+def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bool:
+    """Say whether a node went: it is also called lost while it connects, and by a controller that has just started."""
+    time_us = report.time_us or 0
+    recent = between(reports, time_us - LOSS_REPORTED, time_us)
+    joins = [each.time_us or 0 for each in recent if each.writer == report.writer and each.value not in GONE]
+    if joins and time_us - joins[-1] <= ROUNDING:
+        return False
+    starts = between(written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us)
+    return not starts or any(join_us >= (starts[-1].time_us or 0) for join_us in joins)
+
+
+def _of_connection(incident: Incident, node: str) -> Iterator[Event]:
+    for result in distinct_events(results_of(incident, node)):
+        if result.kind != "operation-result" or result.time_us is None or result.status in (CANCELLED, PENDING):
+            continue
+        if result.operation == "start" and result.rc == OcfRc.OK:
+            yield result._replace(kind="node-state", node=node, value="member")
+        elif (
+            result.operation == "monitor" and result.interval_ms != 0 and result.rc not in (OcfRc.OK, OcfRc.NOT_RUNNING)
+        ):
+            yield result._replace(kind="node-state", node=node, value="lost")

@@ -1,0 +1,116 @@
+"""When a node that was lost last showed that it ran, and when the others first noticed its silence.
+
+Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warning()` of exec/totemsrp.c in corosync.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.event_lookups import between, events_of, time_or_end, written_by
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.incident.nodes.members_left import node_names
+from ha_report.incident.tolerances import CLOCKS, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
+
+_WHILE_UP = (
+    "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
+    "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
+)  # fmt: skip
+_WAITED = when_used(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
+_MICROSECONDS_IN_MS = 1000
+
+
+def last_line(incident: Incident, node: str, until_us: int) -> Event | None:
+    """Return the last line up to a time that shows a node at work: its own, or the DC's on an operation there."""
+    candidates = (
+        _last(events, until_us)
+        for events in (written_by(incident, node, _WHILE_UP), _confirmed(incident).get(node, []))
+    )
+    return max(filter(None, candidates), key=time_or_end, default=None)
+
+
+def last_own_line(incident: Incident, node: str, until_us: int) -> Event | None:
+    """Return the last line up to a time that the cluster wrote on a node."""
+    return _last(written_by(incident, node, _WHILE_UP), until_us)
+
+
+def _last(events: list[Event], until_us: int) -> Event | None:
+    place = bisect_right(events, until_us, key=time_or_end)
+    return events[place - 1] if place else None
+
+
+@per_incident
+def _confirmed(incident: Incident) -> dict[str | None, list[Event]]:
+    return grouped(
+        (event for event in events_of(incident, "action-confirmed") if event.rc == 0), lambda event: event.node
+    )
+
+
+def silent_since(incident: Incident, departure: Departure) -> int:
+    """Return when another node first noticed that a lost one did not answer: its last link went down, or the token stopped."""
+    signs = (*_lost_links(incident, departure), *_missing_tokens(incident, departure))
+    return min([departure.time_us, *(sign.time_us or 0 for sign in signs)])
+
+
+def in_ring_until(incident: Incident, departure: Departure) -> int | None:
+    """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it."""
+    times = [
+        (event.time_us or 0) - round(int(found[1] or found[2]) * _MICROSECONDS_IN_MS * TOKEN_WITH_HOLD)
+        for event in _missing_tokens(incident, departure)
+        if (found := _WAITED.search(event.text))
+    ]
+    return min(times, default=None)
+
+
+def _lost_links(incident: Incident, departure: Departure) -> list[Event]:
+    """Return for each node that lost another the line on its last link to it, unless a link came up again."""
+    ids = {node_id for node_id, name in node_names(incident).items() if name == departure.node}
+    lost: dict[str | None, Event] = {}
+    has_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
+    for event in _before_loss(incident, departure, "link-lost", "link-state", "stack-started"):
+        if event.kind == "stack-started" and "Corosync" in event.text:
+            has_started.add(event.writer)
+        elif event.kind == "link-state" and event.reason in ids:
+            has_started.discard(event.writer)
+            lost.pop(event.writer, None)
+        elif event.kind == "link-lost" and event.value in ids and event.writer not in has_started:
+            lost.setdefault(event.writer, event)
+    return list(lost.values())
+
+
+def _missing_tokens(incident: Incident, departure: Departure) -> list[Event]:
+    """Return the lines on the missing token since the last membership: of each node its last warning and what followed."""
+    waiting: dict[str | None, list[Event]] = {}
+    for event in _before_loss(incident, departure, "token-lost", "membership"):
+        if event.kind == "membership":
+            if (event.time_us or 0) < departure.time_us - CLOCKS:
+                waiting.pop(event.writer, None)
+        elif "not been received" in event.text:  # it may have come after all, so only the last warning counts
+            waiting[event.writer] = [event]
+        elif "processor failed" in event.text:
+            waiting.setdefault(event.writer, []).append(event)
+    return [
+        event for events in waiting.values() if "processor failed" in events[-1].text for event in _one_wait(events)
+    ]
+
+
+def _one_wait(events: list[Event]) -> list[Event]:
+    """Return a timeout with the warning before it, if that was about the same wait."""
+    warning, found = events[0], _WAITED.search(events[0].text)
+    if len(events) > 1 and found and found[1]:
+        is_same = (events[1].time_us or 0) - (warning.time_us or 0) <= int(found[1]) * _MICROSECONDS_IN_MS + ROUNDING
+        return events if is_same else events[1:]
+    return events
+
+
+def _before_loss(incident: Incident, departure: Departure, *kinds: str) -> Iterator[Event]:
+    begin_us = max(departure.since_us, departure.time_us - LONGEST_TOKEN)
+    observers = {report.writer for report in departure.reports}
+    return (
+        event
+        for event in between(events_of(incident, *kinds), begin_us, departure.time_us)
+        if event.writer in observers
+    )

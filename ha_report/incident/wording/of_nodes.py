@@ -1,0 +1,153 @@
+"""The wording of facts on nodes, fencing and the cluster: that one began, that it ended, and that it holds."""
+
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.phrases import listed
+from ha_report.incident.wording.of_resources import repeated
+from ha_report.incident.wording.slots import Slots, Wording
+from ha_report.translation import Phrase
+
+
+def _went_away(slots: Slots) -> Phrase:
+    onset, words = Onset(slots.fact.how), slots.words
+    if onset is Onset.REQUEST and slots.fact.detail == "reboot":
+        return Phrase("{node} was rebooted cleanly {when|}", **words)
+    if onset is Onset.LOST and slots.fact.others:
+        return Phrase("{others} lost contact with {node} {when|}", others=listed(slots.fact.others), **words)
+    return {
+        Onset.REQUEST: Phrase("{node} was shut down cleanly {when|}", **words),
+        Onset.FENCED: Phrase("{node} went down by fencing {when|}", **words),
+        Onset.CUT_OFF: Phrase("{node} was cut off from the others {when|}", **words),
+        Onset.PANIC: Phrase("The kernel of {node} panicked {when|}", **words),
+        Onset.WATCHDOG: Phrase("The sbd watchdog reset {node} {when|}", **words),
+        Onset.ABRUPT: Phrase("{node} went silent {when|} without a shutdown", **words),
+        Onset.LOST: Phrase("{node} was lost {when|}", **words),
+        Onset.LEFT: Phrase("{node} left the cluster {when|}", **words),
+        Onset.UNKNOWN: Phrase("{node} was out of the cluster {when|}", **words),
+    }[onset]
+
+
+def _came_back(slots: Slots) -> Phrase | None:
+    return (
+        Phrase("{node} rejoined the cluster {when|}", **slots.words)
+        if slots.fact.end and slots.fact.end.latest_us
+        else None
+    )
+
+
+def _is_away(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase("{node} has been out of the cluster {since}", **slots.words)
+    return Phrase("{node} is out of the cluster", **slots.words)
+
+
+def _standby(slots: Slots) -> Phrase:
+    if slots.fact.how == "on-fail":
+        return Phrase("on-fail=standby put {node} in standby {when|}", **slots.words)
+    return Phrase("{node} was put in standby {when|}", **slots.words)
+
+
+def _is_in_standby(slots: Slots) -> Phrase:
+    if slots.fact.how == "on-fail":
+        return Phrase("on-fail=standby keeps {node} in standby until a clean-up", **slots.words)
+    return (
+        Phrase("{node} has been in standby {since}", **slots.words)
+        if slots.since
+        else Phrase("{node} is in standby", **slots.words)
+    )
+
+
+def _is_in_maintenance(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase("{node|The cluster} has been in maintenance mode {since}", **slots.words)
+    return Phrase("{node|The cluster} is in maintenance mode", **slots.words)
+
+
+def _link(slots: Slots) -> Phrase:
+    fact = slots.fact
+    if fact.others:
+        return Phrase("Link {detail} between {node|this node} and {peer}", peer=fact.others[0], **slots.words)
+    return Phrase("Ring {detail} of {node|this node}", **slots.words)
+
+
+def _sides(slots: Slots) -> str:
+    return Phrase.joined([listed(side) for side in slots.fact.sides], " / ")
+
+
+def _split(slots: Slots) -> Phrase:
+    sides = slots.fact.sides
+    if all(len(side) == 1 for side in sides):
+        return Phrase("{nodes} lost contact {when|}", nodes=listed(side[0] for side in sides), **slots.words)
+    return Phrase("The cluster split {when|} ({sides})", sides=_sides(slots), **slots.words)
+
+
+def _quorum_lost(slots: Slots) -> Phrase:
+    return Phrase("{nodes|The cluster} lost quorum {when|}", nodes=listed(slots.fact.others), **slots.words)
+
+
+def _has_no_quorum(slots: Slots) -> Phrase:
+    nodes = slots.fact.others
+    return Phrase.counted(
+        "{nodes|The cluster} has no quorum", "{nodes} have no quorum", len(nodes) or 1, nodes=listed(nodes)
+    )
+
+
+def _requested(slots: Slots) -> Phrase:
+    return Phrase("{detail|The cluster} asked for {node} to be fenced {when|}", **slots.words)
+
+
+def _device_tried(slots: Slots) -> Phrase:
+    if slots.fact.how == "succeeded":
+        return Phrase("The device {detail} fenced {node} {when|}", **slots.words)
+    return repeated(Phrase("The device {detail} failed to fence {node}", **slots.words), slots)
+
+
+def _fenced(slots: Slots) -> Phrase:
+    if slots.fact.others:
+        return Phrase("{node} was fenced by {by} {when|}", by=listed(slots.fact.others), **slots.words)
+    return Phrase("{node} was fenced {when|}", **slots.words)
+
+
+def _fencing_failed(slots: Slots) -> Phrase:
+    return repeated(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
+
+
+BEGAN: dict[Kind, Wording] = {
+    Kind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
+    Kind.ABSENT: _went_away,
+    Kind.STANDBY: _standby,
+    Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} was put in maintenance mode {when|}", **slots.words),
+    Kind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
+    Kind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
+    Kind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link(slots), **slots.words),
+    Kind.SPLIT: _split,
+    Kind.NO_QUORUM: _quorum_lost,
+    Kind.FENCING_REQUESTED: _requested,
+    Kind.DEVICE_TRIED: _device_tried,
+    Kind.FENCED: _fenced,
+    Kind.FENCING_FAILED: _fencing_failed,
+    Kind.FENCING_CONFIRMED: lambda slots: Phrase("Someone confirmed by hand {when|} that {node} is off", **slots.words),
+    Kind.TICKET: lambda slots: Phrase("The ticket {detail} was granted {when|}", **slots.words),
+    Kind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
+    Kind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
+}
+ENDED: dict[Kind, Wording] = {
+    Kind.ABSENT: _came_back,
+    Kind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
+    Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
+    Kind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
+    Kind.SPLIT: lambda slots: Phrase("The split ended {when|}", **slots.words),
+    Kind.TICKET: lambda slots: Phrase("The ticket {detail} was revoked {when|}", **slots.words),
+}
+HOLDS: dict[Kind, Wording] = {
+    Kind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
+    Kind.ABSENT: _is_away,
+    Kind.STANDBY: _is_in_standby,
+    Kind.MAINTENANCE: _is_in_maintenance,
+    Kind.DC: lambda slots: Phrase("{node} is the DC", **slots.words),
+    Kind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
+    Kind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
+    Kind.NO_QUORUM: _has_no_quorum,
+    Kind.FENCING_FAILED: lambda slots: Phrase("{node} has not been fenced", **slots.words),
+    Kind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
+}

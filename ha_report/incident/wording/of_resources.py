@@ -1,0 +1,270 @@
+"""The wording of facts on resources: that one began, that it ended, and that it holds."""
+
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.phrases import listed
+from ha_report.incident.wording.slots import Slots, Wording
+from ha_report.translation import Phrase
+
+
+def _started(slots: Slots) -> Phrase:
+    if slots.fact.how == "started":
+        return Phrase("{resources} started on {node|a node} {when|}", **slots.words)
+    return Phrase.counted(
+        "{resources} was found running on {node|a node} {when|}",
+        "{resources} were found running on {node|a node} {when|}",
+        slots.number,
+        **slots.words,
+    )
+
+
+def _stopped(slots: Slots) -> Phrase:
+    if slots.fact.end and slots.fact.end.latest_us is None:
+        return Phrase.counted(
+            "{resources} is not known to have run on {node|its node} {when|}",
+            "{resources} are not known to have run on {node|their node} {when|}",
+            slots.number,
+            **slots.words,
+        )
+    return Phrase("{resources} stopped on {node|a node} {when|}", **slots.words)
+
+
+def _runs(slots: Slots) -> Phrase:
+    if slots.since and slots.fact.how == "started":
+        return Phrase.counted(
+            "{resources} runs on {node|a node} ({since})",
+            "{resources} run on {node|a node} ({since})",
+            slots.number,
+            **slots.words,
+        )
+    return Phrase.counted(
+        "{resources} runs on {node|a node}", "{resources} run on {node|a node}", slots.number, **slots.words
+    )
+
+
+def _promoted(slots: Slots) -> Phrase:
+    return Phrase.counted(
+        "{resources} was promoted on {node} {when|}",
+        "{resources} were promoted on {node} {when|}",
+        slots.number,
+        **slots.words,
+    )
+
+
+def _demoted(slots: Slots) -> Phrase:
+    return Phrase("{resources} lost the promoted role on {node} {when|}", **slots.words)
+
+
+def _is_promoted(slots: Slots) -> Phrase:
+    return Phrase.counted(
+        "{resources} is promoted on {node}", "{resources} are promoted on {node}", slots.number, **slots.words
+    )
+
+
+def _failed(slots: Slots) -> Phrase:
+    fact, words = slots.fact, slots.words | {"node": slots.fact.node or Phrase("its node")}
+    if fact.how == "reported":
+        what = Phrase("The agent of {resources} reported an error on {node}", **words)
+    elif fact.detail is None:
+        what = Phrase("{resources} failed on {node}", **words)
+    elif fact.how == "timed out":
+        what = Phrase("The {detail} of {resources} timed out on {node}", **words)
+    elif fact.how == "not running" and fact.detail == "monitor":
+        what = Phrase.counted(
+            "{resources} was found dead on {node}", "{resources} were found dead on {node}", slots.number, **words
+        )
+    elif fact.detail in ("start", "stop"):
+        what = (
+            Phrase("{resources} failed to start on {node}", **words)
+            if fact.detail == "start"
+            else Phrase("{resources} failed to stop on {node}", **words)
+        )
+    else:
+        what = Phrase("The {detail} of {resources} failed on {node}", **words)
+    return repeated(what, slots)
+
+
+def repeated(what: Phrase, slots: Slots) -> Phrase:
+    """Return what happened with its time, and how often if that was more than once."""
+    words = {"what": what, "count": f"{slots.fact.occurrences:,}", "when": slots.when, "last": slots.last}
+    if slots.fact.occurrences == 1:
+        return Phrase("{what} {when|}", **words)
+    if slots.when and slots.last and slots.when != slots.last:
+        return Phrase("{what} {count} times, first {when} and last {last}", **words)
+    return Phrase("{what} {count} times {when|}", **words)
+
+
+def _went_down(slots: Slots) -> Phrase:
+    if slots.length:
+        return Phrase.counted(
+            "{resources} was down {length}", "{resources} were down {length}", slots.number, **slots.words
+        )
+    return Phrase("{resources} went down {when|}", **slots.words)
+
+
+def _is_down(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase.counted(
+            "{resources} has been down {since}", "{resources} have been down {since}", slots.number, **slots.words
+        )
+    return Phrase.counted(
+        "{resources} is not running anywhere", "{resources} are not running anywhere", slots.number, **slots.words
+    )
+
+
+def _was_unseen(slots: Slots) -> Phrase:
+    return Phrase("These files do not show whether {resources} kept running", **slots.words)
+
+
+def _is_unseen(slots: Slots) -> Phrase:
+    return Phrase.counted(
+        "These files do not show whether {resources} is running",
+        "These files do not show whether {resources} are running",
+        slots.number,
+        **slots.words,
+    )
+
+
+def _was_not_promoted(slots: Slots) -> Phrase:
+    return Phrase("{resources} had no promoted instance {length|}", **slots.words)
+
+
+def _is_not_promoted(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase.counted(
+            "{resources} has had no promoted instance {since}",
+            "{resources} have had no promoted instance {since}",
+            slots.number,
+            **slots.words,
+        )
+    return Phrase.counted(
+        "{resources} is not promoted anywhere", "{resources} are not promoted anywhere", slots.number, **slots.words
+    )
+
+
+def _moved(slots: Slots) -> Phrase:
+    what = Phrase("{resources} moved from {source} to {node} {when|}", source=listed(slots.fact.others), **slots.words)
+    return _with_downtime(what, slots)
+
+
+def _restarted(slots: Slots) -> Phrase:
+    return _with_downtime(Phrase("{resources} started again on {node} {when|}", **slots.words), slots)
+
+
+def _with_downtime(what: Phrase, slots: Slots) -> Phrase:
+    return Phrase("{what}, down {length}", what=what, length=slots.length) if slots.length else what
+
+
+def _ran_twice(slots: Slots) -> Phrase:
+    return Phrase(
+        "{resources} ran on {source} and {node} at once {length|}", source=listed(slots.fact.others), **slots.words
+    )
+
+
+def _runs_twice(slots: Slots) -> Phrase:
+    words = slots.words | {"source": listed(slots.fact.others)}
+    return Phrase.counted(
+        "{resources} is running on {source} and {node} at once",
+        "{resources} are running on {source} and {node} at once",
+        slots.number,
+        **words,
+    )
+
+
+def _banned(slots: Slots) -> Phrase:
+    words = slots.words | {"node": slots.fact.node or Phrase("all nodes")}
+    what = Phrase.counted(
+        "{resources} was banned from {node} {when|}",
+        "{resources} were banned from {node} {when|}",
+        slots.number,
+        **words,
+    )
+    return (
+        Phrase("{what} by the constraint {detail}", what=what, detail=slots.fact.detail) if slots.fact.detail else what
+    )
+
+
+def _ban_ended(slots: Slots) -> Phrase:
+    return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
+
+
+def _is_banned(slots: Slots) -> Phrase:
+    words = slots.words | {"node": slots.fact.node or Phrase("all nodes")}
+    what = Phrase.counted(
+        "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
+    )
+    if slots.fact.how != "constraint":
+        return Phrase("{what} until a clean-up", what=what)
+    return (
+        Phrase("{what} by the constraint {detail}", what=what, detail=slots.fact.detail) if slots.fact.detail else what
+    )
+
+
+def _held(slots: Slots) -> Phrase:
+    words, number = slots.words, slots.number
+    return {
+        "disabled": Phrase.counted(
+            "{resources} was disabled {when|}", "{resources} were disabled {when|}", number, **words
+        ),
+        "removed": Phrase.counted(
+            "{resources} was deleted {when|}", "{resources} were deleted {when|}", number, **words
+        ),
+        "unmanaged": Phrase("The cluster stopped managing {resources} {when|}", **words),
+        "blocked": Phrase.counted(
+            "{resources} was blocked on {node|its node} {when|}",
+            "{resources} were blocked on {node|their node} {when|}",
+            number,
+            **words,
+        ),
+        "stopped by on-fail": Phrase("on-fail=stop kept {resources} stopped {length|}", **words),
+        "no quorum": Phrase("{resources} could not be started without quorum", **words),
+    }[slots.fact.how or ""]
+
+
+def _is_held(slots: Slots) -> Phrase:
+    words, number = slots.words, slots.number
+    return {
+        "disabled": Phrase.counted("{resources} is disabled", "{resources} are disabled", number, **words),
+        "removed": Phrase.counted("{resources} has been deleted", "{resources} have been deleted", number, **words),
+        "unmanaged": Phrase("The cluster does not manage {resources}", **words),
+        "blocked": Phrase.counted(
+            "{resources} is blocked on {node|its node} until a clean-up",
+            "{resources} are blocked on {node|their node} until a clean-up",
+            number,
+            **words,
+        ),
+        "stopped by on-fail": Phrase("on-fail=stop keeps {resources} stopped until a clean-up", **words),
+        "no quorum": Phrase("{resources} cannot be started without quorum", **words),
+    }[slots.fact.how or ""]
+
+
+def _cleaned_up(slots: Slots) -> Phrase:
+    if slots.fact.follows:
+        return Phrase("The failures of {resources} on {node|a node} were cleaned up {when|}", **slots.words)
+    return Phrase("The history of {resources} on {node|a node} was erased {when|}", **slots.words)
+
+
+BEGAN: dict[Kind, Wording] = {
+    Kind.RAN: _started,
+    Kind.PROMOTED: _promoted,
+    Kind.FAILED: _failed,
+    Kind.DOWN: _went_down,
+    Kind.UNSEEN: _was_unseen,
+    Kind.NOT_PROMOTED: _was_not_promoted,
+    Kind.MOVED: _moved,
+    Kind.RESTARTED: _restarted,
+    Kind.RAN_TWICE: _ran_twice,
+    Kind.BANNED: _banned,
+    Kind.HELD: _held,
+    Kind.CLEANED_UP: _cleaned_up,
+}
+ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted, Kind.BANNED: _ban_ended}
+HOLDS: dict[Kind, Wording] = {
+    Kind.RAN: _runs,
+    Kind.PROMOTED: _is_promoted,
+    Kind.DOWN: _is_down,
+    Kind.UNSEEN: _is_unseen,
+    Kind.NOT_PROMOTED: _is_not_promoted,
+    Kind.RAN_TWICE: _runs_twice,
+    Kind.BANNED: _is_banned,
+    Kind.HELD: _is_held,
+}

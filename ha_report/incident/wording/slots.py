@@ -1,0 +1,29 @@
+"""What the wording of a fact fills in."""
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from ha_report.incident.facts.model import Fact
+from ha_report.translation import Phrase
+
+
+class Slots(NamedTuple):
+    """The words for facts that differ only in their resource.  Those on time are empty where it is unknown, or stands beside."""
+
+    fact: Fact  # the first of them
+    resources: str
+    number: int  # of resources
+    when: str = ""  # "at 12:00:05"
+    since: str = ""  # "since 12:00:05"
+    length: str = ""  # "for 34 s"; of a move or restart, that of its downtime
+    last: str = ""  # when it happened last, if that was more than once
+
+    @property
+    def words(self) -> dict[str, Any]:
+        """The values for a template."""
+        fact = self.fact
+        times = {"when": self.when, "since": self.since, "length": self.length, "last": self.last}
+        return {"resources": self.resources, "node": fact.node, "detail": fact.detail, "reason": fact.reason, **times}
+
+
+Wording = Callable[[Slots], Phrase | None]  # None: there is nothing to say

@@ -1,0 +1,72 @@
+"""Words that follow the bounds of a time or a length: "at", "about", "between", "at least"."""
+
+from collections.abc import Callable
+
+from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.tolerances import ABOUT, CLOCKS, WIDEST_RANGE
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+Clock = Callable[[int], str]  # prints a time, with its date if the reader needs that
+_UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
+_TWO_DIGITS = 10
+_MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
+_CLOSE = 1.25  # a length is "about" its middle if the most is within this factor of the least
+
+
+def when(time: Bounds, clock: Clock) -> str:
+    """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
+    earliest_us, latest_us = time
+    if latest_us is None:
+        return "" if earliest_us is None else Phrase("after {time}", time=clock(earliest_us))
+    if earliest_us is None:
+        return Phrase("by {time}", time=clock(latest_us))
+    if latest_us - earliest_us <= CLOCKS:
+        return Phrase("at {clock}", clock=clock(latest_us))
+    if latest_us - earliest_us <= ABOUT:
+        return Phrase("at about {time}", time=clock(latest_us))
+    return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
+
+
+def since(time: Bounds, clock: Clock) -> str:
+    """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if no line shows a begin."""
+    earliest_us, latest_us = time
+    if earliest_us is None or latest_us is None:
+        return ""
+    if latest_us - earliest_us <= CLOCKS:
+        return Phrase("since {time}", time=clock(latest_us))
+    if latest_us - earliest_us <= ABOUT:
+        return Phrase("since about {time}", time=clock(latest_us))
+    return Phrase("since {time} or earlier", time=clock(latest_us))
+
+
+def for_how_long(length: Bounds) -> str:
+    """Return "for 34 s", "for about 34 s", "for 7 s to 37 s", "for at least 7 s"; nothing for an unknown length."""
+    least_us, most_us = length.earliest_us or 0, length.latest_us
+    if most_us is not None and most_us < SECOND:
+        return Phrase("for less than 1 s")
+    if most_us is not None and most_us - least_us <= SECOND:
+        return Phrase("for {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
+    if most_us is not None and most_us <= least_us * _CLOSE:
+        return Phrase("for about {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
+    if least_us < SECOND:
+        return "" if most_us is None else Phrase("for at most {length}", length=duration_text(most_us / SECOND))
+    if most_us is None or most_us - least_us > WIDEST_RANGE:
+        return Phrase("for at least {length}", length=duration_text(least_us / SECOND))
+    return Phrase("for {least} to {most}", least=duration_text(least_us / SECOND), most=duration_text(most_us / SECOND))
+
+
+def duration_text(seconds: float) -> str:
+    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days"."""
+    if seconds < _TWO_DIGITS:
+        return Phrase("{count} s", count=f"{seconds:.1f}".removesuffix(".0"))
+    size, template = next(unit for unit in _UNITS if seconds < _MOST_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
+    return Phrase(template, count=f"{seconds / size:,.0f}")
+
+
+def around_all(times: list[Bounds]) -> Bounds:
+    """Return the bounds that hold for each of several times or lengths."""
+    earliest, latest = ([limit for limit in limits if limit is not None] for limits in zip(*times, strict=True))
+    return Bounds(
+        min(earliest) if len(earliest) == len(times) else None, max(latest) if len(latest) == len(times) else None
+    )
