@@ -21,7 +21,7 @@ QUICK := not long and not cluster and not browser
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
+.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth bench locked lock audit clean \
         wheelhouse pyz deb rpm
 
 help:
@@ -39,6 +39,7 @@ help:
 	@echo 'make screenshots      take the pictures of README and docs anew (needs chromium)'
 	@echo 'make system-packages  install what the tests of a real cluster and browser need (root, Debian)'
 	@echo 'make bench            measure how fast it is beside the last release; AGAINST=HEAD names another commit'
+	@echo 'make truth SEEDS=1-20 record random events on real clusters, JOBS at a time, and judge the facts (root)'
 	@echo 'make mutants          put mistakes into functions, and say which of them the tests catch'
 	@echo 'make venv             only set up .venv, with all tools; PYTHON=python3.10 for another version'
 	@echo 'make locked           the same with the very versions of requirements-dev.txt, proved by their hashes'
@@ -129,6 +130,10 @@ system-packages:
 
 mutants: $(TOOLS)
 	$(BIN)/python -m tests.mutants $(ARGS)
+
+truth: RUNS ?= build/truth
+truth: $(TOOLS)
+	$(BIN)/python -m tests.lab.truth record --judge --jobs $(or $(JOBS),4) $(RUNS) $(or $(SEEDS),1-12)
 
 bench: $(TOOLS)
 	$(BIN)/python benchmarks/table.py $(or $(AGAINST),812ee10e) $(ARGS)

@@ -1,0 +1,74 @@
+<pacemaker-result api-version="2.38" request="crm_mon -1 -r -f --output-as=xml">
+  <summary>
+    <stack type="corosync" pacemakerd-state="running"/>
+    <current_dc present="true" version="3.0.0-3.0.0" name="node01" id="1" with_quorum="true" mixed_version="false"/>
+    <last_update time="Sun Dec 27 14:14:01 2026" origin="node02"/>
+    <last_change time="Sun Dec 27 14:13:40 2026" user="root" client="root" origin="node01"/>
+    <nodes_configured number="3"/>
+    <resources_configured number="7" disabled="0" blocked="0"/>
+    <cluster_options stonith-enabled="true" symmetric-cluster="true" no-quorum-policy="stop" maintenance-mode="true" stop-all-resources="false" stonith-timeout-ms="60000" priority-fencing-delay-ms="0"/>
+  </summary>
+  <nodes>
+    <node name="node01" id="1" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.20.0" shutdown="false" expected_up="true" is_dc="true" resources_running="3" type="member"/>
+    <node name="node02" id="2" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.20.0" shutdown="false" expected_up="true" is_dc="false" resources_running="3" type="member"/>
+    <node name="node03" id="3" online="false" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" shutdown="false" expected_up="false" is_dc="false" resources_running="0" type="member"/>
+  </nodes>
+  <resources>
+    <resource id="fence" resource_agent="stonith:fence_halab" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="node01" id="1" cached="true"/>
+    </resource>
+    <group id="g_shop" number_resources="2" maintenance="true" managed="false" disabled="false">
+      <resource id="vip" resource_agent="ocf:heartbeat:IPaddr2" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node02" id="2" cached="true"/>
+      </resource>
+      <resource id="shop" resource_agent="systemd:shop" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node02" id="2" cached="true"/>
+      </resource>
+    </group>
+    <resource id="batch" resource_agent="ocf:site:Worker" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="node01" id="1" cached="true"/>
+    </resource>
+    <clone id="db-clone" multi_state="false" unique="false" maintenance="true" managed="false" disabled="false" failed="false" failure_ignored="false">
+      <resource id="db" resource_agent="ocf:site:Worker" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node02" id="2" cached="true"/>
+      </resource>
+      <resource id="db" resource_agent="ocf:site:Worker" role="Started" active="true" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node01" id="1" cached="true"/>
+      </resource>
+      <resource id="db" resource_agent="ocf:site:Worker" role="Stopped" active="false" orphaned="false" blocked="false" maintenance="true" managed="false" failed="false" failure_ignored="false" nodes_running_on="0"/>
+    </clone>
+  </resources>
+  <node_history>
+    <node name="node02">
+      <resource_history id="batch" orphan="false" migration-threshold="2">
+        <operation_history call="28" task="stop" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:13:03 2026" exec-time="416ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="shop" orphan="false" migration-threshold="3">
+        <operation_history call="31" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:13:39 2026" exec-time="3009ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="db" orphan="false" migration-threshold="2">
+        <operation_history call="24" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:12:46 2026" exec-time="593ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="vip" orphan="false" migration-threshold="2">
+        <operation_history call="29" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:13:07 2026" exec-time="945ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+    <node name="node01">
+      <resource_history id="db" orphan="false" migration-threshold="2">
+        <operation_history call="29" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:12:46 2026" exec-time="603ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="batch" orphan="false" migration-threshold="2">
+        <operation_history call="31" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:13:39 2026" exec-time="544ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="fence" orphan="false" migration-threshold="1000000">
+        <operation_history call="14" task="start" rc="0" rc_text="OK" last-rc-change="Sun Dec 27 14:12:45 2026" exec-time="235ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+  </node_history>
+  <fence_history>
+    <fence_event action="reboot" target="node03" client="pacemaker-controld.230" origin="node01" status="failed" delegate="node01" completed="2026-12-27 14:13:36.861335Z"/>
+    <fence_event action="off" target="node03" client="stonith_admin.701" origin="node02" status="success" delegate="a human" completed="2026-12-27 14:13:33.101335Z"/>
+    <fence_event action="reboot" target="node03" client="pacemaker-controld.230" origin="node01" status="failed" delegate="node01" completed="2026-12-27 14:13:30.169335Z"/>
+  </fence_history>
+  <status code="0" message="OK"/>
+</pacemaker-result>
