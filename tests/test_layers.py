@@ -26,6 +26,7 @@ LAYERS = (
     ("ha_report.reading", "ha_report.masking", "ha_report.knowledge_check"),
     ("ha_report.notebook", "ha_report.reporting"),
     ("ha_report.fleet",),
+    ("ha_report.assistant",),
     ("ha_report.commands",),
     ("ha_report.__main__",),
 )

@@ -30,6 +30,7 @@ from ha_report.placement.reasons.reason import Answer
 from ha_report.reading import read_incident
 from ha_report.times import instant
 from ha_report.translation import Phrase
+from reports.terminal_style import Terminal
 
 _MOST_NAMED = 20
 _NEEDS_CIB = (
@@ -89,17 +90,32 @@ def why(
         ),
     ):
         mask = Mask(incident, secrets=redact)
-        state = None if moves else _state(incident, at, zone)
-        asked = _Question(incident, mask, Page(incident, mask, options.terminal(language)), state, node, at, moves)
-        names = [resource] if resource else _down(incident, state if at else None)
-        if form == "json" and (moves or state or not resource):
-            data = [asked.data(name, is_named=bool(resource)) for name in names]
-            text = as_json(data[0] if resource else {"resources": data})
-        else:
-            text = "\n\n".join(asked.text(name, is_named=bool(resource)) for name in names)
-            text = text or asked.page.sentence(Phrase("These files show no resource that is down."))
+        text = why_answer(incident, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form)
     screen.print_paged(text, pager=pager and form == "text")
     exit_with_problems(problems)
+
+
+def why_answer(
+    incident: Incident,
+    mask: Mask,
+    terminal: Terminal,
+    resource: str | None,
+    node: str | None,
+    at: str | None,
+    zone: tzinfo | None,
+    *,
+    moves: bool,
+    form: str = "text",
+) -> str:
+    """Return what the command prints."""
+    state = None if moves else _state(incident, at, zone)
+    asked = _Question(incident, mask, Page(incident, mask, terminal), state, node, at, moves)
+    names = [resource] if resource else _down(incident, state if at else None)
+    if form == "json" and (moves or state or not resource):
+        data = [asked.data(name, is_named=bool(resource)) for name in names]
+        return as_json(data[0] if resource else {"resources": data})
+    text = "\n\n".join(asked.text(name, is_named=bool(resource)) for name in names)
+    return text or asked.page.sentence(Phrase("These files show no resource that is down."))
 
 
 class _Question(NamedTuple):

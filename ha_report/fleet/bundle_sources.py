@@ -48,7 +48,7 @@ def find_bundles(given: str) -> Iterator[FoundBundle]:
         return
     pattern = has_magic(given) and not Path(given).exists()
     paths = sorted(glob(given, recursive=True)) if pattern else [given]  # noqa: PTH207 - pathlib takes no absolute pattern
-    found = [bundle for path in paths for bundle in _bundles(Path(path))]
+    found = [bundle for path in paths for bundle in bundles_at(Path(path))]
     if not found:
         raise NothingToRead(f"{given}: no bundle there.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
     yield from map(_found, dict.fromkeys(found))
@@ -64,7 +64,7 @@ def _found_remotely(url: str) -> Iterator[FoundBundle]:
         yield FoundBundle(bundle.url, without_password(bundle.url), bundle.stamp, bundle.size_bytes)
 
 
-def _bundles(path: Path) -> Iterator[Path]:
+def bundles_at(path: Path) -> Iterator[Path]:
     """Yield the bundles at or below `path`; a file that the user names is one in any case."""
     if path.is_dir():
         yield from _in_folder(path)

@@ -4,6 +4,7 @@ import importlib
 import importlib.util
 import shlex
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ PACKAGES = ("dask>=2024.4", "distributed>=2024.4", "duckdb>=1.2", "fsspec>=2024.
 
 
 class MissingExtra(UserError):
-    """The packages of the extra `fleet` are not installed."""
+    """The packages of an extra are not installed."""
 
 
 def require(*modules: str) -> None:
@@ -26,26 +27,26 @@ def require(*modules: str) -> None:
 
 def missing(name: str) -> MissingExtra:
     """Return the error for a package that is not installed."""
-    return MissingExtra(f"{name} is not installed. {_remedy()}")
+    return MissingExtra(f"{name} is not installed. {remedy('what fleets need', PACKAGES)}")
 
 
-def _remedy() -> str:
-    """Return how to add the packages to this installation.
+def remedy(what: str, requirements: Sequence[str]) -> str:
+    """Return how to add the packages of an extra to this installation.
 
     The commands name the packages, not ha-report[fleet]: that would ask a registry for a program called ha-report.
     """
-    packages = " ".join(map(shlex.quote, PACKAGES))
+    packages = " ".join(map(shlex.quote, requirements))
     environment = Path(sys.prefix)
     python = shlex.quote(sys.executable)
     if not _takes_packages(environment):
-        return "This package of ha-report cannot take what fleets need: install ha-report with pipx, uv or pip."
+        return f"This package of ha-report cannot take {what}: install ha-report with pipx, uv or pip."
     if (environment / "pipx_metadata.json").is_file():  # pipx: src/pipx/pipx_metadata_file.py
         command = f"pipx inject {shlex.quote(environment.name)} {packages}"
     elif (environment / "uv-receipt.toml").is_file() or importlib.util.find_spec("pip") is None:  # uv: crates/uv-tool
         command = f"uv pip install --python {python} {packages}"
     else:
         command = f"{python} -m pip install {packages}"
-    return f"Install what fleets need:\n{command}"
+    return f"Install {what}:\n{command}"
 
 
 def _takes_packages(environment: Path) -> bool:

@@ -1,0 +1,1 @@
+"""What `ha-report mcp` answers to an AI assistant; nothing here knows the protocol."""

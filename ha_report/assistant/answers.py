@@ -1,0 +1,63 @@
+"""The form of an answer: of bounded size, with all that comes from a bundle between marks, and our remarks outside them."""
+
+from collections.abc import Iterable, Sequence
+from difflib import get_close_matches
+from itertools import accumulate, takewhile
+
+from ha_report.errors import UserError
+from ha_report.files.bundle import some_of
+from ha_report.files.safe_regex import when_used
+from reports.control_characters import visible
+
+ROOM = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines
+LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: where it is asked for, and in a list
+BEGIN, END = "<bundle-data>", "</bundle-data>"
+_MARK = when_used(r"(?i)<(?=\s*/?\s*bundle-data)")
+_MOST_NAMED = 30
+
+
+class BadArgument(UserError):
+    """Says how to correct the call of a tool."""
+
+
+def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
+    """Return the error for a name that the bundle does not have, with the closest ones first."""
+    known = list(dict.fromkeys(names))
+    ordered = list(dict.fromkeys((*get_close_matches(given[:SHORT_LINE], known, 5), *known)))
+    choice = f"Use one of: {visible(some_of(ordered, _MOST_NAMED))}." if known else "The bundle names none."
+    return BadArgument(f"There is no {what} {cut(given, 100)!r}. {choice}")
+
+
+def cut(line: str, most: int = SHORT_LINE, at: int = 0) -> str:
+    """Return at most so many characters of a line, among them that at `at`, and say how many are left out."""
+    begin = 0 if len(line) <= most or at < most * 3 // 4 else min(at - most // 4, len(line) - most)
+    rest = len(line) - begin - most
+    before, after = f"[{begin:,} characters cut] " * (begin > 0), f" [{rest:,} characters cut]" * (rest > 0)
+    return before + line[begin : begin + most] + after
+
+
+def fitting(rows: Iterable[str], room: int = ROOM) -> int:
+    """Return how many of the rows fit into an answer; the first always does."""
+    sizes = accumulate(len(visible(row)) + 1 for row in rows)
+    return max(sum(1 for _ in takewhile(lambda size: size <= room, sizes)), 1)
+
+
+def quoted(heading: str, rows: Sequence[str], *remarks: str) -> str:
+    """Return an answer.  No line of a bundle can end the quotation."""
+    data = [BEGIN, _MARK.sub("&lt;", "\n".join(rows)), END] if rows else []
+    heading, *after = (_MARK.sub("&lt;", text.replace("\n", " ")) for text in (heading, *remarks))
+    return visible("\n".join(filter(None, (heading, *data, *after))))
+
+
+def paged(heading: str, rows: Sequence[str], skip: int, unit: str, *remarks: str, room: int = ROOM) -> str:
+    """Return an answer with as many rows after the first `skip` as fit, and how to get the others."""
+    if skip and skip >= len(rows):
+        raise BadArgument(f"There are only {len(rows):,} {unit}: give a smaller skip.")
+    end = skip + fitting(rows[skip:], room)
+    more = f"Cut: {len(rows) - end:,} more {unit}. To go on, repeat the call with skip={end}." * (end < len(rows))
+    return quoted(heading, rows[skip:end], more, *remarks)
+
+
+def paged_text(heading: str, text: str, skip: int, *remarks: str) -> str:
+    """Return an answer with the output of a command."""
+    return paged(heading, [cut(line, LONG_LINE) for line in text.splitlines()], skip, "lines", *remarks, room=2 * ROOM)

@@ -1,0 +1,120 @@
+"""The tools `files`, `read` and `compare`."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from difflib import SequenceMatcher
+from pathlib import PurePosixPath
+
+from ha_report.assistant.answers import LONG_LINE, BadArgument, cut, fitting, paged, quoted
+from ha_report.assistant.open_bundle import OpenBundle
+from ha_report.assistant.text_file import TextFile
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.grouping import grouped
+from reports.formatting import count_text
+
+MOST_COMPARED = 5000  # lines: the time for a comparison can grow with their square
+_SCHEDULER_INPUT = when_used(r"(?:^|/)pe-(?:input|warn|error)-\d+")
+_PADDING = when_used(r"(?<=\S) {2,}")  # of the columns in a table
+_CONTEXT = 2  # lines around a difference
+# By the format of a file that has no head of its own.
+_LEGENDS = {
+    "system-paths": "The columns of paths.txt: mode, owner, group, when the content and when the inode changed (tools take"
+    " such a time as @1795399295), size, checksum, path."
+}
+
+
+def legends(files: Iterable[TextFile]) -> list[str]:
+    """Return what a reader needs to know to understand lines of these files."""
+    formats = {file.format for file in files}
+    return [legend for name, legend in _LEGENDS.items() if name in formats]
+
+
+def is_scheduler_input(file: TextFile) -> bool:
+    """Return whether a file is one of the many copies of the CIB that the scheduler keeps."""
+    return _SCHEDULER_INPUT.search(file.name) is not None
+
+
+def list_files(bundle: OpenBundle, node: str, pattern: str, skip: int) -> str:
+    """Return a line for each file; unless a pattern is given, one for each folder of scheduler inputs."""
+    files = bundle.chosen(node, pattern)
+    inputs = [] if pattern else [file for file in files if is_scheduler_input(file)]
+    folders = grouped(inputs, lambda file: PurePosixPath(file.name).parent)
+    rows = [_described(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
+    rows += [f'{folder}/: {len(same)} scheduler inputs; file="pe-" lists them' for folder, same in folders.items()]
+    rows += [f"not read: {problem}" for problem in bundle.problems]
+    return paged(f"{len(files):,} files. {bundle.coverage}", [*map(cut, rows)], skip, "entries")
+
+
+def _described(bundle: OpenBundle, file: TextFile) -> str:
+    parts = [count_text(file.length, "line")] if file.is_text else []
+    if file.node and file.node not in file.name:
+        parts.append(f"of {file.node}")
+    if times := bundle.logs.get(file):
+        first_us, last_us = times.of(1), times.of(file.length)
+        is_known = first_us and last_us and first_us <= last_us
+        parts.append(f"log, {bundle.written(first_us or 0)} to {bundle.written(last_us or 0)}" if is_known else "log")
+    return f"{file.name}: {', '.join((*parts, *file.remarks))}"
+
+
+def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) -> str:
+    """Return numbered lines of a file; a negative `first` counts from its end."""
+    file = bundle.file(name)
+    total = max(file.cited(1), file.cited(file.length)) if file.length else 0
+    first = max(total + first + 1 if first < 0 else first, 1)
+    if total and first > total:
+        raise BadArgument(f"{file.name} has {total:,} lines: give a smaller first_line, or -100 for the last 100.")
+    numbers = file.numbers(first, first + lines - 1)[skip:]
+    shown = numbers[: fitting(_numbered(file, numbers))]
+    remarks = [f"This file: {'; '.join(file.remarks)}."] if file.remarks else []
+    remarks += legends([file])
+    if len(shown) < len(numbers) and file.line_map:
+        remarks.append(f"Cut. To go on, repeat the call with skip={skip + len(shown)}.")
+    elif (following := shown[-1] + 1 if len(shown) < len(numbers) else first + lines) <= total:
+        remarks.append(f"{total - following + 1:,} more lines. To go on, call read with first_line={following}.")
+    return quoted(f"{file.name} has {count_text(total, 'line')}.", [*_numbered(file, shown)], *remarks)
+
+
+def _numbered(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
+    return (f"{file.cited(number)}: {cut(file.line(number), LONG_LINE)}" for number in numbers)
+
+
+def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip: int) -> str:
+    """Return the lines in which the copies of a file on two nodes differ; without nodes, on the two that have it."""
+    one, other = _pair(bundle, name, node, other_node)
+    if max(one.length, other.length) > MOST_COMPARED:
+        raise BadArgument(
+            f"Only files of up to {MOST_COMPARED:,} lines are compared. Use search or around on each node."
+        )
+    rows = list(_differences(one, other))
+    remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (one, other) if file.remarks]
+    remarks.append("The masked texts are compared, so secrets that differ may look the same. Padding is ignored.")
+    heading = f"Lines with - are only in {one.name}, those with + only in {other.name}; each has its own line number."
+    return paged(heading if rows else f"{one.name} and {other.name} are the same.", rows, skip, "lines", *remarks)
+
+
+def _pair(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
+    """Return the copies of a file on two nodes.  Its name may be that of one of the copies."""
+    folders = name.split("/")[:-1]
+    own = next((number for number, folder in enumerate(folders, 1) if folder in bundle.nodes), 0)
+    name = "/".join(name.split("/")[own:])
+    copies = [file for file in bundle.files.values() if f"/{file.name}".endswith(f"/{name}") and file.is_text]
+    pair = [file for node in nodes if node for file in bundle.chosen(node, "") if file in copies]
+    pair += [] if all(nodes) else [file for file in copies if file not in pair]
+    if len(set(pair)) != len(nodes) or len(pair) != len(nodes):
+        found = ", ".join(file.name for file in copies[:10]) or "none"
+        raise BadArgument(
+            f"compare needs exactly two copies of {cut(name, 100)!r}, and the bundle has: {found}."
+            " Give the file's name within a node's folder, and two nodes that have it as node and other_node."
+        )
+    return pair
+
+
+def _differences(one: TextFile, other: TextFile) -> Iterator[str]:
+    old, new = ([file.line(number) for number in range(1, file.length + 1)] for file in (one, other))
+    old_form, new_form = ([_PADDING.sub(" ", line.rstrip()) for line in lines] for lines in (old, new))
+    for place, group in enumerate(SequenceMatcher(None, old_form, new_form).get_grouped_opcodes(_CONTEXT)):
+        yield from ["--"] * (place > 0)
+        for kind, begin, end, other_begin, other_end in group:
+            sign = " " if kind == "equal" else "-"
+            yield from (f"{sign} {one.cited(index + 1)}: {cut(old[index])}" for index in range(begin, end))
+            if kind != "equal":
+                yield from (f"+ {other.cited(index + 1)}: {cut(new[index])}" for index in range(other_begin, other_end))

@@ -1,0 +1,128 @@
+"""The time of a line of any log, also of a program that ha-report does not know.
+
+A time without a year or a zone takes them from the nearest event in its file, so it agrees with the report.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta, timezone
+from functools import cached_property, lru_cache
+
+from ha_report.assistant.text_file import Page, TextFile
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Window
+from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of
+from ha_report.times import SECOND, instant, microseconds
+
+MOST_CONTINUED = 30  # lines without a time that belong to the line before them, as those of a stack trace do
+_HEAD = 60  # characters in which a line has its time
+_SAMPLE = 200  # lines that show whether a file is a log
+_FEW_PAGES = 16  # a file of up to so many may be several logs in one, in no order
+_DISORDER = 60 * SECOND  # by which the lines of a longer log may be out of order
+# Without an event, a time is of the last year or day of the files, or a little later: these lead to the middle of that.
+_BACK_FOR_YEAR, _BACK_FOR_DAY = timedelta(days=180), timedelta(hours=11)
+_QUARTER_S = 900  # zones differ by multiples of it
+_AFTER_CLOCK = when_used(
+    r"(?<![\d:])\d?\d:\d\d:\d\d(?:[.,](?P<fraction>\d{1,6})\d*)?(?: ?(?P<utc>Z|UTC|GMT)\b| ?(?P<hours>[+-][01]\d):?(?P<minutes>[0-5]\d)\b)?"
+)
+_EPOCH = when_used(r"\[?(1\d{9}(?:\.\d+)?)[\]: ]")
+_YEAR = when_used(r"\b(20\d\d)[-/]\d\d[-/]\d\d|\d[- /][A-Z][a-z]{2}[- /](20\d\d)\b")
+# Web servers join the date and the time with a colon.
+_JOINED = when_used(r"(/[A-Z][a-z]{2}/\d{4}):")
+# Where a collector has put several logs into one file; `systemctl status` describes each unit above its lines.
+_HEADING = when_used(r"==> |[$#] |#==\[|\S \S+\.(?:service|mount|socket|timer)\b| +(?:Loaded|Active): ")
+
+
+class LineTimes:
+    """The times of the lines of one file."""
+
+    def __init__(self, file: TextFile, events: Sequence[tuple[int, int]], zone: timezone, end_us: int) -> None:
+        """`events` are lines and their times, in order; a file without any is in `zone`, and ends by about `end_us`."""
+        self._file, self._events, self._zone, self._end_us = file, events, zone, end_us
+        self._written = lru_cache(maxsize=4 * MOST_CONTINUED)(self._written_time)
+        self._zone_at = lru_cache(maxsize=16)(self._zone_of_event)
+
+    @cached_property
+    def has_dated_lines(self) -> bool:
+        """Whether a quarter of the first lines, and more than one, begin with a date and a time."""
+        numbers = range(1, min(self._file.length, _SAMPLE) + 1)
+        heads = [_head(self._file.line(number)) for number in numbers]
+        dated = sum(bool((stamp := stamp_of(head)) and stamp.day) for head in heads if "<" not in head[: _HEAD // 2])
+        return dated > 1 and dated * 4 >= len(heads)
+
+    def of(self, number: int) -> int | None:
+        """Return the time of a line, or of the line that it continues."""
+        for earlier in range(number, max(number - MOST_CONTINUED, 1) - 1, -1):
+            if _HEADING.match(self._file.line(earlier), 0, 2 * _HEAD):
+                return None
+            if (time_us := self._written(earlier)) is not None:
+                return time_us
+        return None
+
+    def pages(self, period: Window) -> Iterator[Page]:
+        """Yield the pages that may have lines of a period."""
+        if len(self._file.pages) <= _FEW_PAGES:
+            yield from self._file.pages
+            return
+        for page, (first_us, last_us) in zip(self._file.pages, self._spans, strict=True):
+            is_in_order = first_us is not None and last_us is not None and first_us <= last_us
+            if not is_in_order or overlaps(((first_us or 0) - _DISORDER, (last_us or 0) + _DISORDER), period):
+                yield page
+
+    @cached_property
+    def _spans(self) -> list[tuple[int | None, int | None]]:
+        return [(self.of(page.first), self.of(page.numbers[-1])) for page in self._file.pages]
+
+    def _written_time(self, number: int) -> int | None:
+        head = _head(self._file.line(number))
+        if epoch := _EPOCH.match(head):
+            return round(float(epoch[1]) * SECOND)
+        stamp, rest = stamp_of(head), _AFTER_CLOCK.search(head)
+        if stamp is None or rest is None or (stamp.day is None and rest.start() > 1):
+            return None
+        event = self._events[max(bisect_right(self._events, (number + 1,)) - 1, 0)] if self._events else None
+        if rest["utc"] or rest["hours"]:
+            offset = timedelta(hours=abs(int(rest["hours"] or 0)), minutes=int(rest["minutes"] or 0))
+            zone = timezone(-offset if (rest["hours"] or "").startswith("-") else offset)
+        else:
+            zone = self._zone_at(event) if event else self._zone
+        year = _YEAR.search(head, 0, rest.start())
+        back = timedelta() if event else _BACK_FOR_YEAR if stamp.day else _BACK_FOR_DAY
+        near = (instant(event[1] if event else self._end_us) - back).astimezone(zone)
+        time_us = _moment(stamp, int(year[1] or year[2]) if year else None, near)
+        return time_us and time_us + int((rest["fraction"] or "").ljust(6, "0"))
+
+    def _zone_of_event(self, event: tuple[int, int]) -> timezone:
+        """Return the zone in which the line of an event is written."""
+        number, time_us = event
+        stamp = stamp_of(_head(self._file.line(number))) if number <= self._file.length else None
+        if stamp is None:
+            return self._zone
+        ahead_s = round((stamp.second - time_us // SECOND % DAY_S) / _QUARTER_S) * _QUARTER_S % DAY_S
+        there = instant(time_us + ahead_s * SECOND)
+        is_behind = stamp.day != (there.month, there.day) if stamp.day else ahead_s > DAY_S // 2
+        return timezone(timedelta(seconds=ahead_s - DAY_S if is_behind and ahead_s else ahead_s))
+
+
+def overlaps(span: tuple[int, int], period: Window) -> bool:
+    """Return whether the time between two instants reaches into a period."""
+    return (period.begin_us or span[0]) <= span[1] and span[0] <= (period.end_us or span[1])
+
+
+def _head(line: str) -> str:
+    head = line[:_HEAD]
+    return _JOINED.sub(r"\1 ", head) if "/" in head else head
+
+
+def _moment(stamp: Stamp, year: int | None, near: datetime) -> int | None:
+    """Return a written time; what it lacks is chosen so that it is closest to `near`.  None if there is no such day."""
+    midnight = near.replace(hour=0, minute=0, second=0, microsecond=0)
+    days = [] if stamp.day else [midnight + timedelta(days=step) for step in (-1, 0, 1)]
+    for each in [year] if year else (near.year - 1, near.year, near.year + 1):
+        try:
+            days += [midnight.replace(each, *stamp.day)] if stamp.day else []
+        except ValueError:
+            continue
+    moments = (day + timedelta(seconds=stamp.second) for day in days)
+    moment = min(moments, key=lambda moment: abs(moment - near), default=None)
+    return None if moment is None else microseconds(moment)

@@ -1,0 +1,144 @@
+"""Makes a masked, plain copy of each text in a bundle, as `redact` would write it; tools read nothing else.
+
+All files are searched for secrets before the first is copied, so a secret that one file names is masked in all.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from collectors.redaction.clean_bundle import Cleaning, Unreadable, files_of
+from collectors.redaction.detect import KEY, MASK, Secret
+from collectors.redaction.mask_file import BLOCK, Redactor
+from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
+from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
+from ha_report.files.compression import DAMAGE, is_compressed, opened
+from ha_report.files.destination import new_private
+from ha_report.incident.model import InputFile
+from parsers.bundle_file import OWN_REPORT, recognise_file
+from parsers.bundles import FoundFile
+
+
+class LineKeepingRedactor(Redactor):
+    """Leaves the line ends of a private key, which `redact` drops, so that later lines have the numbers that reports cite."""
+
+    def found(self, text: bytes) -> list[Secret]:
+        """Return the secrets in a text; a key is named so that it is masked like any other."""
+        return [secret._replace(name="key") if secret.name == KEY else secret for secret in super().found(text)]
+
+
+class LineKeepingPseudonyms(Pseudonyms):
+    """Likewise leaves the line ends of a certificate."""
+
+    def replaced(self, text: bytes) -> bytes:
+        """Return `text` with pseudonyms, and with as many lines as before."""
+        return super().replaced(CERTIFICATE.sub(_without_body, text))
+
+
+def _without_body(found: re.Match[bytes]) -> bytes:
+    return found[1] + MASK + b"\n" * found.string.count(b"\n", found.end(1), found.start(2)) + found[2]
+
+
+class _Text(NamedTuple):
+    """A file, and where its text lies unmasked."""
+
+    file: TextFile
+    path: Path
+
+
+def masked_copies(
+    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaning: Cleaning
+) -> list[TextFile]:
+    """Return the files below `roots`, which have the names that stand before them.  Only the texts are masked yet."""
+    files: dict[Path, TextFile] = {}  # by where they really are
+    links: list[tuple[TextFile, Path]] = []
+    texts: list[_Text] = []
+    for number, (path, name, root) in enumerate(_all_files(roots)):
+        entry = inputs.get(name, InputFile(name))
+        file = TextFile(name, entry.node, entry.format, remarks=["truncated"] * entry.is_cut_off)
+        if path != root and path.is_symlink():
+            links.append((file, path))
+        elif entry.skipped != OWN_REPORT and files.setdefault(path.resolve(), file) is file:
+            texts += _learnt(file, path, cleaning, cleaning.scratch / f"plain-{number}")
+    for number, text in enumerate(texts):
+        _copy(text, cleaning, cleaning.scratch / f"masked-{number}")
+    return [*files.values(), *(_linked(file, path, files) for file, path in links)]
+
+
+def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, Path]]:
+    for root, label in roots:
+        for path, name in files_of(root):
+            yield path, str(Path(label, name)) if root.is_dir() else label or str(root), root
+
+
+def _learnt(file: TextFile, path: Path, cleaning: Cleaning, folder: Path) -> list[_Text]:
+    """Learn the secrets and names in a file, and return its text if it has one."""
+    known = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
+    if known.restored:
+        file.line_map = known.restored.lines if known.restored.lines.is_needed else None
+        file.remarks.append(f"plain text, restored from {', '.join(known.restored.forms) or 'another encoding'}")
+        file.remarks += [f"damaged: {known.restored.size.damage}"] * bool(known.restored.size.damage)
+    text = known.found.path
+    if known.head:
+        text = _unpacked(file, text, cleaning, folder.with_suffix(".unpacked"))
+    elif known.input.skipped not in (None, "empty"):
+        file.is_text = False
+        file.remarks.append(str(known.input.skipped))
+    for form in dict.fromkeys((path, text) if known.restored else (text,)):
+        cleaning.learn_names(form, file.name)
+        cleaning.learn_secrets(form, file.name)
+    return [_Text(file, text)] if known.head else []
+
+
+def _unpacked(file: TextFile, path: Path, cleaning: Cleaning, target: Path) -> Path:
+    """Return a file without its compression; of a damaged or excessive one, the beginning."""
+    if not is_compressed(path):
+        return path
+    limits = cleaning.limits
+    most = min(limits.total_bytes, max(limits.ratio_from_bytes, path.stat().st_size * limits.ratio))
+    with new_private(target) as plain:
+        plain.writelines(_blocks(file, path, most))
+    return target
+
+
+def _blocks(file: TextFile, path: Path, most: int) -> Iterator[bytes]:
+    try:
+        with opened(path) as packed:
+            while block := packed.read1(BLOCK):
+                if (most := most - len(block)) < 0:
+                    file.remarks.append("cut off: it unpacks to more than --unpack-limit allows")
+                    return
+                yield block
+    except DAMAGE as problem:
+        file.remarks.append(f"damaged, and the rest is unreadable: {problem}")
+
+
+def _copy(text: _Text, cleaning: Cleaning, target: Path) -> None:
+    file = text.file
+    problem = cleaning.left_out.get(file.name)
+    try:
+        if problem is None:
+            cleaning.copy(text.path, target, file.name)
+            file.pages = list(pages_of(target))
+    except Unreadable as unreadable:
+        problem = str(unreadable)
+    if problem:
+        file.is_text = False
+        file.remarks.append(problem)
+    if has_cut_lines(file.pages):
+        file.remarks.append(f"lines are cut after about {LONGEST_LINE:,} bytes")
+    if text.path.is_relative_to(cleaning.scratch):
+        text.path.unlink()
+
+
+def _linked(link: TextFile, path: Path, files: Mapping[Path, TextFile]) -> TextFile:
+    """Return a link with the text of the file that it leads to, if that is one of the bundle; it is never opened."""
+    try:
+        target = files.get(path.resolve())
+    except (OSError, RuntimeError):  # RuntimeError: a link that leads to itself, before Python 3.13
+        target = None
+    if target is None:
+        return TextFile(link.name, link.node, remarks=["a link that leads to no file of the bundle"], is_text=False)
+    remarks = [f"a link to {target.name}", *target.remarks]
+    return TextFile(link.name, link.node, target.format, target.pages, remarks, target.line_map, target, target.is_text)

@@ -1,0 +1,173 @@
+"""A bundle that has been read and masked, and what the arguments of tools mean in it."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime, timezone, tzinfo
+from fnmatch import fnmatchcase
+from functools import cached_property
+from pathlib import Path
+from typing import NamedTuple
+
+from collectors.archives.limits import Limits
+from collectors.redaction.clean_bundle import Cleaning
+from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.assistant.answers import BadArgument, cut, unknown
+from ha_report.assistant.line_times import LineTimes
+from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
+from ha_report.assistant.text_file import TextFile
+from ha_report.files.destination import temporary_folder
+from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.incident import Incident, Window
+from ha_report.incident.lines.service_logs import COLLECTED
+from ha_report.masking.input_paths import short_names, shortener
+from ha_report.masking.mask import Mask
+from ha_report.reading import read_incident
+from ha_report.times import SECOND, instant, is_time_of_day, microseconds, parse_time
+
+_LATER = 3600 * SECOND  # a time of day up to so long after the end of the logs is still of their last day
+_LONGEST_ARGUMENT = 200  # characters of a time or of a pattern for names
+
+
+class Reading(NamedTuple):
+    """How bundles are read and masked."""
+
+    zone: tzinfo | None = None
+    cluster: str | None = None
+    limits: Limits | None = None
+    secrets: Sequence[str] = ()  # more names of secrets
+    pseudonyms: Pseudonyms | None = None
+
+
+@dataclass(eq=False)
+class OpenBundle:
+    """One incident and its files.  All but `incident` is masked; a caller's argument never is, as that would confirm a guess."""
+
+    incident: Incident
+    mask: Mask
+    files: dict[str, TextFile]
+    logs: dict[TextFile, LineTimes]
+    problems: list[str]  # what could not be read
+
+    @cached_property
+    def nodes(self) -> dict[str, str]:
+        """The real name of each node, by the name that answers show."""
+        return self.shown_names([*known_nodes(self.incident), *(entry.node for entry in self.incident.inputs)])
+
+    def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
+        """Return real names by those that answers show."""
+        real = list(dict.fromkeys(filter(None, names)))
+        return dict(zip(self.mask(real), real, strict=True))
+
+    def node(self, given: str) -> str:
+        """Return the node that an argument means, as answers show it."""
+        found = [name for name in self.nodes if given.lower() in (name.lower(), name.lower().partition(".")[0])]
+        if not found:
+            raise unknown("node", given, self.nodes)
+        return given if given in found else found[0]
+
+    def file(self, given: str) -> TextFile:
+        """Return the text that an argument names.  It is looked up among the bundle's names, and never used as a path."""
+        found = [given] if given in self.files else [name for name in self.files if name.endswith(f"/{given}")]
+        if len(found) != 1:
+            raise unknown("single file" if found else "file", given, found or self.files)
+        file = self.files[found[0]]
+        if not file.is_text:
+            raise BadArgument(f"{file.name} cannot be read: {'; '.join(file.remarks)}.")
+        return file
+
+    def chosen(self, node: str, pattern: str) -> list[TextFile]:
+        """Return the files of a node whose names match a pattern, or contain it; each may be empty."""
+        files = list(self.files.values())
+        if node:
+            shown = self.node(node)
+            files = [file for file in files if file.node == shown or shown in file.name.split("/")]
+        if len(pattern) > _LONGEST_ARGUMENT:
+            raise BadArgument(f"file has more than {_LONGEST_ARGUMENT} characters: give a part of the name.")
+        matching = [file for file in files if pattern in file.name or fnmatchcase(f"/{file.name}", f"*/{pattern}")]
+        if not matching:
+            raise unknown(f"file{f' of {node}' * bool(node)} that matches", pattern, (file.name for file in files))
+        return matching
+
+    def moment(self, argument: str, text: str) -> int:
+        """Return the time that an argument means; one without a date is in the last 24 hours of the logs."""
+        now = instant(_end_of(self.incident) + _LATER * is_time_of_day(text[:_LONGEST_ARGUMENT]))
+        try:
+            return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
+        except (ValueError, OverflowError, OSError) as problem:
+            raise BadArgument(
+                f'{argument}: {cut(text, 100)!r} is not a time. Write it as "{self.written(_end_of(self.incident))}",'
+                f" or as a time of day alone. {self.coverage}"
+            ) from problem
+
+    def period(self, since: str, until: str) -> Window:
+        """Return the period between two arguments, each of which may be empty; it includes the second of `until`."""
+        begin_us = self.moment("since", since) if since else None
+        period = Window(begin_us, self.moment("until", until) + SECOND - 1 if until else None)
+        if period.is_reversed:
+            raise BadArgument(f"since is after until: swap them, or give both with their dates. {self.coverage}")
+        return period
+
+    def written(self, time_us: int) -> str:
+        """Return a time as answers write it: in the zone of the logs."""
+        return f"{instant(time_us).astimezone(self.incident.zone):%Y-%m-%d %H:%M:%S}"
+
+    @property
+    def coverage(self) -> str:
+        """A sentence on the period of the files."""
+        first_us, last_us = self.incident.window_us
+        if first_us is None or last_us is None:
+            return "The files show no times."
+        return f"The files cover {self.written(first_us)} to {self.written(last_us)} ({self.incident.zone})."
+
+
+@contextmanager
+def open_bundle(sources: Sequence[str], reading: Reading) -> Iterator[OpenBundle]:
+    """Give the bundle that `sources` are; its copies are removed when the context ends.  Raises UserError."""
+    roots: list[tuple[Path, str]] = []
+    with (
+        read_incident(
+            sources, reading.zone, lambda _line: None, limits=reading.limits, jobs=1,  # a process with threads must not fork
+            cluster=reading.cluster, on_open=roots.extend, converts_journals=False,
+        ) as (incident, problems),
+        temporary_folder() as folder,
+    ):  # fmt: skip
+        redactor = LineKeepingRedactor(reading.secrets, is_stored=False)
+        mask = Mask(incident, pseudonyms=reading.pseudonyms, redactor=redactor)
+        cleaning = Cleaning(redactor, reading.pseudonyms, folder, reading.limits or Limits())
+        files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaning)
+        logs = _logs(incident, files)
+        short = shortener(short_names(sources))
+        yield OpenBundle(incident, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))
+
+
+def _end_of(incident: Incident) -> int:
+    return incident.window_us[1] or microseconds(datetime.now(timezone.utc))
+
+
+def _logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
+    """Return the times of the lines in those files that are logs."""
+    events = defaultdict(list)
+    for event in incident.event_rows:
+        if event.time_us is not None:
+            events[event.file].append((event.line, event.time_us))
+    known = {entry.path for entry in incident.inputs if entry.is_log and entry.first_time_us is not None}
+    logs = {}
+    for file in files:
+        name = (file.same_as or file).name
+        times = LineTimes(file, sorted(events[name] or events[file.name]), incident.zone, _end_of(incident))
+        if file.pages and (name in known or name.endswith(COLLECTED) or times.has_dated_lines):
+            logs[file] = times
+    return logs
+
+
+def _by_masked_name(files: Sequence[TextFile], mask: Mask) -> dict[str, TextFile]:
+    """Mask what describes the files, and return them in order; names that have become equal get a number."""
+    named: dict[str, TextFile] = {}
+    described = mask([(file.name, file.node, file.remarks) for file in files])
+    for file, (name, node, remarks) in zip(files, described, strict=True):
+        file.name = f"{name}~{len(named)}" if name in named else name
+        file.node, file.remarks = node, remarks
+        named[file.name] = file
+    return dict(sorted(named.items()))

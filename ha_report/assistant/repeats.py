@@ -1,0 +1,23 @@
+"""Recognises a message that several logs of a node have, as syslog, the journal and pacemaker.log often do."""
+
+from ha_report.assistant.text_file import TextFile
+from ha_report.incident.model import LineFields
+from ha_report.times import SECOND
+from parsers.logs.statements import DAEMONS
+
+
+class Repeats:
+    """The messages that one answer has met."""
+
+    def __init__(self) -> None:
+        self._first_in: dict[tuple[str | None, int, str], TextFile] = {}
+        self.count = 0
+
+    def is_repeat(self, file: TextFile, time_us: int, fields: LineFields) -> bool:
+        """Return whether another log has had the same message from the same node in the same second."""
+        # Pacemaker adds details after a bar, and only in its own log.
+        message = fields.message.partition(" | ")[0] if fields.program in DAEMONS else fields.message
+        key = fields.node or file.node, time_us // SECOND, " ".join(message.split())
+        is_repeat = self._first_in.setdefault(key, file) is not file
+        self.count += is_repeat
+        return is_repeat

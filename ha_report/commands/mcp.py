@@ -1,0 +1,113 @@
+"""The command `mcp`: lets an AI assistant read and search bundles, with their secrets masked."""
+
+import importlib.util
+import re
+import sys
+from contextlib import ExitStack, suppress
+from datetime import tzinfo
+from pathlib import Path
+
+import click
+
+from collectors.archives.limits import Limits
+from collectors.redaction.pseudonyms import SCHEMA
+from ha_report.assistant.masked_copies import LineKeepingPseudonyms, LineKeepingRedactor
+from ha_report.assistant.open_bundle import Reading
+from ha_report.assistant.shelf import Shelf, choices_in
+from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.problems import print_problems
+from ha_report.errors import DestinationInTheWay
+from ha_report.files.destination import refuse_links, write_whole
+from ha_report.fleet.optional_packages import MissingExtra, remedy
+
+PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
+_OLDEST_PYTHON = (3, 11)  # of both
+_AT_A_TERMINAL = "ha-report mcp is meant to be started by an assistant, and now waits for its requests. Ctrl-D ends it."
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.argument("sources", nargs=-1, required=True, metavar="SOURCE...", type=click.Path(exists=True))
+@click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
+              help="Also mask the values of names that match PATTERN; can be repeated.")  # fmt: skip
+@click.option("--anonymize", is_flag=True, help="Replace hosts, users, IP and MAC addresses with pseudonyms.")
+@click.option("--map", "map_file", type=click.Path(path_type=Path, dir_okay=False), metavar="FILE",
+              help="With --anonymize: list the pseudonyms in FILE, for you to read.")  # fmt: skip
+@options.timezone(options.FROM_FILES)
+@options.cluster
+@options.unpack_limit
+@with_knowledge
+def mcp(
+    sources: tuple[str, ...],
+    secrets: tuple[str, ...],
+    anonymize: bool,
+    map_file: Path | None,
+    zone: tzinfo | None,
+    cluster: str | None,
+    limits: Limits | None,
+) -> None:
+    """Let an AI assistant read and search bundles, with their secrets masked.
+
+    Serves the Model Context Protocol on standard input and output: enter this command in the settings of your
+    assistant. A SOURCE is a file or directory that show reads, or a directory of bundles to choose from.
+    ha-report only reads, and calls no model; but the assistant sends what it reads to its model.
+
+    \b
+    ha-report mcp incident.tar.xz
+    ha-report mcp --anonymize --map names.json /srv/bundles
+    """  # noqa: D301 - click wants the backspace itself
+    if map_file and not anonymize:
+        raise click.UsageError("--map lists pseudonyms: add --anonymize.")
+    _require_packages()
+    _refuse_wrong_patterns(secrets)
+    if map_file:
+        _refuse_other_file(map_file)
+    pseudonyms = LineKeepingPseudonyms() if anonymize else None
+    choices = choices_in(sources, anonymous=anonymize)
+    if anonymize and len(choices) > 1:
+        print_problems([f"{name} is {', '.join(paths)}" for name, paths in choices.items()])
+    if sys.stdin and sys.stdin.isatty():
+        click.echo(_AT_A_TERMINAL, err=True)
+
+    def on_read(problem: str | None) -> None:
+        print_problems([problem] if problem else [])
+        if pseudonyms and map_file:
+            _write_map(map_file, pseudonyms.as_json())
+
+    from ha_report.commands.mcp_server import serve  # noqa: PLC0415 - needs the extra
+
+    with ExitStack() as stack:
+        serve(Shelf(choices, Reading(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
+
+
+def _require_packages() -> None:
+    if sys.version_info[:2] < _OLDEST_PYTHON:
+        raise MissingExtra("ha-report mcp needs Python 3.11 or later.\nInstall ha-report with a newer Python.")
+    for module, package in (("mcp", "mcp"), ("re2", "google-re2")):
+        if importlib.util.find_spec(module) is None:
+            raise MissingExtra(f"{package} is not installed. {remedy('what assistants need', PACKAGES)}")
+
+
+def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
+    """Raise an error now, and not at the assistant's first call."""
+    try:
+        LineKeepingRedactor(secrets)
+    except re.error as error:
+        raise click.BadParameter(f"this is not a regular expression: {error}.", param_hint="--secret") from error
+
+
+def _refuse_other_file(path: Path) -> None:
+    """Raise an error unless a file is new or an earlier map: an assistant starts its servers again and again."""
+    refuse_links(path)
+    with suppress(OSError), path.open("rb") as file:
+        if SCHEMA.encode() in file.read(len(SCHEMA) * 2):
+            return
+    if path.exists():
+        raise DestinationInTheWay(f"{path} already exists, and is not a list of pseudonyms.\nChoose another name.")
+
+
+def _write_map(path: Path, text: str) -> None:
+    try:
+        write_whole(path, text)
+    except OSError as error:
+        print_problems([f"{path}, the list of pseudonyms, could not be written: {error.strerror or error}"])

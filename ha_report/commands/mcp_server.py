@@ -1,0 +1,95 @@
+"""Serves the tools with the SDK of the Model Context Protocol.
+
+The protocol runs in a thread of its own, and the tools in the main thread, one after the other: the analysis is not made
+for threads, and only the main thread is interrupted by a signal, so that it removes the unpacked files.
+"""
+
+import inspect
+import threading
+from collections.abc import Callable
+from concurrent.futures import Future
+from contextlib import suppress
+from functools import partial, wraps
+from queue import Empty, SimpleQueue
+from typing import Any
+
+import anyio
+import click
+from mcp.server.mcpserver import MCPServer
+from mcp.server.mcpserver.exceptions import ToolError
+from mcp.types import ToolAnnotations
+
+from ha_report import __version__
+from ha_report.assistant.answers import LONG_LINE, cut
+from ha_report.assistant.procedure import INSTRUCTIONS, INVESTIGATE
+from ha_report.assistant.shelf import Shelf
+from ha_report.commands.mcp_tools import Tools
+from reports.control_characters import one_line
+
+_READS_ONLY = ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True, open_world_hint=False)
+_Job = tuple[Callable[[], str], Future[str]]
+_Jobs = SimpleQueue[_Job | None]  # None: the client has gone
+_WAKE_S = 0.5
+
+
+class _Server(MCPServer[None]):  # type: ignore[misc, unused-ignore]  # Python 3.10 has no SDK
+    """Refuses an argument that a tool does not have; the SDK would drop it, and answer another question."""
+
+    async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> Any:
+        known = {tool.name: tool.input_schema["properties"] for tool in await self.list_tools()}
+        if name not in known:
+            raise ToolError(f"There is no tool {cut(name, 100)!r}. Use one of: {', '.join(known)}.")
+        if wrong := arguments.keys() - known[name].keys():
+            raise ToolError(f"{name} has no argument {cut(min(wrong), 100)!r}. It takes: {', '.join(known[name])}.")
+        given = {key: value for key, value in arguments.items() if value is not None}
+        return await super().call_tool(name, given, context)
+
+
+def serve(shelf: Shelf) -> None:
+    """Answer requests on standard input until that is closed."""
+    jobs: _Jobs = SimpleQueue()
+    server = _Server("ha-report", instructions=INSTRUCTIONS, version=__version__, log_level="WARNING")
+    for tool in Tools(shelf).offered():
+        description = " ".join(inspect.cleandoc(tool.__doc__ or "").split())
+        server.add_tool(_queued(tool, jobs), description=description, annotations=_READS_ONLY, structured_output=False)
+    server.prompt()(investigate)
+    ended: Future[None] = Future()
+    ended.add_done_callback(lambda _: jobs.put(None))
+    threading.Thread(target=_settle, args=(partial(anyio.run, server.run_stdio_async), ended), daemon=True).start()
+    for call, answer in iter(partial(_next_of, jobs), None):
+        _settle(call, answer)
+    ended.result()
+
+
+def investigate(question: str = "") -> str:
+    """Find the cause of an outage, with a file and line behind each claim."""
+    return f"{INVESTIGATE}\n\nThe question: {question}" if question else INVESTIGATE
+
+
+def _next_of(jobs: _Jobs) -> _Job | None:
+    """Wait for a job in short steps: a signal that comes just before a wait, or to another thread, does not end it."""
+    while True:
+        with suppress(Empty):
+            return jobs.get(timeout=_WAKE_S)
+
+
+def _settle(call: Callable[[], Any], result: Future[Any]) -> None:
+    try:
+        result.set_result(call())
+    except Exception as error:  # noqa: BLE001 - raised again in the thread that waits for it
+        result.set_exception(error)
+
+
+def _queued(tool: Callable[..., str], jobs: _Jobs) -> Callable[..., str]:
+    """Return a tool that has the main thread do its work.  Of a bug, the SDK tells the client no more than that it happened."""
+
+    @wraps(tool)
+    def call(**arguments: Any) -> str:
+        answer: Future[str] = Future()
+        jobs.put((partial(tool, **arguments), answer))
+        try:
+            return answer.result()
+        except click.ClickException as error:
+            raise ToolError(cut(one_line(error.message), LONG_LINE)) from error
+
+    return call
