@@ -10,12 +10,15 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.equal_failures import cause_of, first_and_latest
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
-from ha_report.diagnosis.impact.consequences import aftermath_of
+from ha_report.diagnosis.impact.from_facts import explaining
+from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Finding, Part, Tested
+from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
@@ -26,6 +29,7 @@ from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
+from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
@@ -117,7 +121,7 @@ def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> F
         title=failure_title(failures, clause),
         remedy=_still_needed(incident, failures, clean_up(incident, failures)),
         symptom=first.symptom,
-        claim=first.claim._replace(tested=tested, over_us=end_of_failures(incident, failures)),
+        claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(incident, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
     )
 
@@ -204,7 +208,7 @@ def _draft(incident: Incident, failures: list[Failure], why: Finding, also: Iter
     """Return what a rule sees in failures, with their subject, time and lines."""
     lines = [line for failure in failures for line in _proof(incident, failure)]
     lines += [line for failure in also for line in result_lines(incident, failure)]
-    return why._replace(
+    return explaining(why, (failed_facts(incident).get(failure) for failure in failures))._replace(
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
@@ -214,15 +218,18 @@ def _draft(incident: Incident, failures: list[Failure], why: Finding, also: Iter
 
 
 def _with_aftermath(incident: Incident, failures: list[Failure], finding: Finding, also_on: Iterable[str]) -> Finding:
-    """Return a finding with what followed from its failures; their cause also waits on the nodes `also_on`."""
-    followed = aftermath_of(incident, failures, tuple(also_on))
-    unknown = () if failures[0].has_result else (Part(Aspect.OPEN, NO_RESULT),)
+    """Return a finding as it stands after its failures; their cause also waits on the nodes `also_on`."""
+    first, last_time = failures[0], failures[-1].operations[-1].time
+    is_superseded = last_time is not None and is_history(incident, first.resource, microseconds(last_time))
+    steps = () if is_superseded else workaround(incident, first, tuple(also_on))
+    limits = () if is_superseded else failover_limits(incident, first)
+    unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     return finding._replace(
-        title=finding.title + _and_fenced(followed.fenced),
-        evidence=joined(finding.evidence, quotes(incident, followed.sources)),
-        remedy=(*_still_needed(incident, failures, finding.remedy), *followed.remedy),
-        workaround=followed.remedy,
-        parts=(*finding.parts, *unknown, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
+        title=finding.title + _and_fenced(incident, failures),
+        evidence=joined(finding.evidence),
+        remedy=(*_still_needed(incident, failures, finding.remedy), *steps),
+        workaround=steps,
+        parts=(*finding.parts, *unknown, *limits),
         claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )
 
@@ -248,7 +255,10 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
     return tuple(step for step in steps if step not in needless)
 
 
-def _and_fenced(nodes: list[str]) -> str:
+def _and_fenced(incident: Incident, failures: list[Failure]) -> str:
+    """Return the end of a title for on-fail=fence; after a failed stop or demote, fencing is the default."""
+    unusual = (failure for failure in failures if failure.operation not in ("stop", "demote"))
+    nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(incident, failure)]
     return Phrase("; {nodes} had to be fenced", nodes=listed(nodes)) if nodes else ""
 
 

@@ -7,6 +7,7 @@ from itertools import islice
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.explained_finding import also_relevant
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.impact.from_facts import with_impact
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
@@ -56,7 +57,7 @@ def findings_in_words(
         findings[0] = findings[0]._replace(
             parts=(*findings[0].parts, *islice(_stray_errors(incident, findings), _QUOTED))
         )
-    return [_finished(incident, with_changes(incident, finding)) for finding in findings]
+    return [_finished(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
 
 
 def _on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:

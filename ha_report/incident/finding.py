@@ -76,7 +76,8 @@ class Aspect(Enum):
     CHANGED = "changed"  # since it last worked
     RULED_OUT = "ruled out"
     OPEN = "open"  # a cause that the files neither confirm nor rule out
-    IMPACT = "impact"
+    IMPACT = "impact"  # facts that followed; only impact/from_facts.py tells them
+    MEANING = "impact"  # noqa: PIE796  # what can or cannot happen because of it
 
 
 class Part(NamedTuple):

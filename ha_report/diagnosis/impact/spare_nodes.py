@@ -1,12 +1,15 @@
 """Says which nodes could take a resource over: those that are up, in neither standby nor maintenance mode."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from ha_report.diagnosis.advice import clear_bans, node_command
+from ha_report.diagnosis.impact.scheduler_reasons import obstacles, why_no_failover
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import CLONES, failure_timeout_of, parents_of, properties_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.incident import Incident
@@ -32,6 +35,27 @@ def active_nodes(incident: Incident) -> list[str]:
         and is_node_up(incident, node.name)
         and not (node.state or "").lower().startswith(_PASSIVE)
     ]
+
+
+def failover_limits(incident: Incident, failure: Failure) -> Iterator[Part]:
+    """Yield what keeps a failed resource off the other nodes."""
+    if failure.rc == OcfRc.NOT_CONFIGURED:
+        yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
+    yield from (Part(Aspect.MEANING, sentence) for sentence in without_spare(incident, failure))
+    if found := obstacles(incident).get(failure.resource):
+        for reason in why_no_failover(found):
+            yield Part(Aspect.MEANING, reason.text + ".", quotes(incident, found.sources([reason])))
+
+
+def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
+    """Return how to let a resource that runs nowhere use a node without the fault: end its standby, or its ban."""
+    is_stopped = whereabouts(incident, failure.resource).nowhere and failure.operation not in ("demote", "promote")
+    usable = [node for node in incident.nodes if is_stopped and node.name not in faulty_nodes]
+    standby = [node.name for node in usable if (node.state or "").lower().startswith("standby")]
+    found = obstacles(incident).get(failure.resource)
+    reasons = why_no_failover(found) if found else ()
+    bans = [each for each in reasons if each.kind == "left-by-move" and each.node not in faulty_nodes]
+    return tuple(end_of_standby(incident, failure, standby)) or tuple(end_of_ban(incident, failure, bans))
 
 
 def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:

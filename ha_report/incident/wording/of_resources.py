@@ -61,7 +61,7 @@ def _is_promoted(slots: Slots) -> Phrase:
 
 
 def _failed(slots: Slots) -> Phrase:
-    fact, words = slots.fact, slots.words | {"node": slots.fact.node or Phrase("its node")}
+    fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
     if fact.how == "reported":
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
     elif fact.detail is None:
@@ -171,7 +171,7 @@ def _runs_twice(slots: Slots) -> Phrase:
 
 
 def _banned(slots: Slots) -> Phrase:
-    words = slots.words | {"node": slots.fact.node or Phrase("all nodes")}
+    words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
         "{resources} was banned from {node} {when|}",
         "{resources} were banned from {node} {when|}",
@@ -188,7 +188,7 @@ def _ban_ended(slots: Slots) -> Phrase:
 
 
 def _is_banned(slots: Slots) -> Phrase:
-    words = slots.words | {"node": slots.fact.node or Phrase("all nodes")}
+    words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
         "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
     )

@@ -4,15 +4,17 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ha_report.incident.facts.model import Fact
+from ha_report.incident.phrases import some
 from ha_report.translation import Phrase
 
 
 class Slots(NamedTuple):
-    """The words for facts that differ only in their resource.  Those on time are empty where it is unknown, or stands beside."""
+    """The words for facts that differ only in resource and node.  Those on time are empty where it is unknown, or stands beside."""
 
     fact: Fact  # the first of them
     resources: str
     number: int  # of resources
+    nodes: tuple[str, ...]
     when: str = ""  # "at 12:00:05"
     since: str = ""  # "since 12:00:05"
     length: str = ""  # "for 34 s"; of a move or restart, that of its downtime
@@ -23,7 +25,13 @@ class Slots(NamedTuple):
         """The values for a template."""
         fact = self.fact
         times = {"when": self.when, "since": self.since, "length": self.length, "last": self.last}
-        return {"resources": self.resources, "node": fact.node, "detail": fact.detail, "reason": fact.reason, **times}
+        return {
+            "resources": self.resources,
+            "node": some(self.nodes) or None,
+            "detail": fact.detail,
+            "reason": fact.reason,
+            **times,
+        }
 
 
 Wording = Callable[[Slots], Phrase | None]  # None: there is nothing to say

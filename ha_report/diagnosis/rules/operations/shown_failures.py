@@ -6,11 +6,12 @@ Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
-from ha_report.diagnosis.impact.consequences import blocked_nodes, held_up, until_clean_up
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.incident.facts.listing import of_resource
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source, base_name
@@ -111,7 +112,7 @@ def _impact(incident: Incident, failure: Failure) -> Iterator[Part]:
         if (count.resource, count.node) == (failure.resource, failure.node) and count.threshold:
             words = {"value": count.value, "threshold": count.threshold}
             yield Part(
-                Aspect.IMPACT,
+                Aspect.MEANING,
                 Phrase("Its fail count of {value} still counts towards migration-threshold {threshold}.", **words),
             )
             return
@@ -141,8 +142,8 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     )
     for name in dict.fromkeys(base_name(state.id) for state in marked):
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
-        blocked = blocked_nodes(incident, name)
-        impact = (until_clean_up(blocked), *held_up(incident, name)) if blocked else ()
+        holds = [fact for fact in of_resource(incident, name, Kind.HELD) if fact.lasts and fact.how == "blocked"]
+        blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         yield Finding(
             confidence=OPEN_CAUSE,
@@ -151,7 +152,8 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             )
             if blocked
             else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
-            parts=(Part(Aspect.OPEN, unknown), *(Part(Aspect.IMPACT, sentence) for sentence in impact)),
+            parts=(Part(Aspect.OPEN, unknown),),
+            claim=Claim(facts=tuple(fact.id for fact in holds)),
             resource=name,
             node=nodes[0] if nodes else None,
             evidence=lines_marking(incident, name, "FAILED", 'failed="true"'),

@@ -1,0 +1,102 @@
+"""The impact of a finding: what followed from the facts that its claim explains, and what still holds."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, with_effects
+from ha_report.incident.facts.listing import fact_with_id, facts_of, of_resource
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.wording.statements import Statement, ended, recurred, told, told_time
+
+_QUOTED = 2  # lines for each sentence
+_ENDS_MATTER = (Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN)
+_OF_FENCING = (Kind.FENCING_REQUESTED, *FENCING_RESULTS)
+
+
+def explaining(finding: Finding, facts: Iterable[Fact | None]) -> Finding:
+    """Return a finding that also explains `facts`.  The engine tells what followed from them as its impact."""
+    ids = dict.fromkeys((*finding.claim.facts, *(fact.id for fact in facts if fact)))
+    return finding._replace(claim=finding.claim._replace(facts=tuple(ids)))
+
+
+def with_impact(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with a part for each sentence of its impact."""
+    if not finding.claim.facts:
+        return finding
+    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
+    parts = (
+        Part(Aspect.IMPACT, each.sentence, quotes(incident, each.sources[:_QUOTED]), facts=each.facts)
+        for each in _statements(incident, causes)
+    )
+    return finding._replace(parts=(*finding.parts, *parts))
+
+
+def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
+    """Yield how often it happened, what followed, what ended, and what holds when the files end."""
+    subjects = dict.fromkeys(fact.resource for fact in causes if fact.resource)
+    effects = _latest(
+        fact
+        for fact in with_effects(incident, causes)
+        if fact.resource is None or fact.resource in subjects or serves(incident, fact.resource)
+    )
+    yield from _repetitions(causes)
+    yield from told(incident, _past(effects, {fact.id for fact in causes}))
+    yield from filter(None, (ended([fact]) for fact in effects if fact.kind in _ENDS_MATTER))
+    present = [fact for fact in effects if fact.lasts]
+    present += [fact for name in subjects for fact in _state_of(incident, name, effects)]
+    if any(fact.kind is Kind.DOWN for fact in present):
+        present += _unavailable_nodes(incident)
+    yield from told(incident, sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES))
+
+
+def _repetitions(causes: Sequence[Fact]) -> Iterator[Statement]:
+    """Yield how often each thing happened, if it did more than once on a node."""
+    for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
+        if sum(fact.occurrences for fact in same) > len({(fact.node, fact.others) for fact in same}):
+            yield recurred(same)
+
+
+def _latest(facts: Iterable[Fact]) -> list[Fact]:
+    """Return the latest fact on each matter: a move replaces its outage, and the result of a fencing its request."""
+    ordered = sorted(facts, key=lambda fact: (fact.lasts, told_time(fact).time_us or 0, fact.kind in TRANSFERS))
+    latest = {_matter(fact): fact for fact in ordered}
+    return [fact for fact in ordered if latest[_matter(fact)] is fact]
+
+
+def _matter(fact: Fact) -> tuple[object, ...]:
+    if fact.kind in (Kind.DOWN, Kind.UNSEEN, *TRANSFERS):
+        return Kind.DOWN, fact.resource
+    if fact.kind in _OF_FENCING:
+        return Kind.FENCED, fact.node
+    return fact.kind, fact.resource, fact.node, fact.others
+
+
+def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
+    """Yield the effects that are over.  The title tells the causes, and a fencing that its node went down."""
+    for fact in effects:
+        if not fact.lasts and fact.id not in causes and fact.kind not in (Kind.ABSENT, Kind.BANNED):
+            yield fact
+
+
+def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
+    """Yield where a resource runs at the end, unless its last move says so, and what keeps the cluster from acting on it."""
+    arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
+    lasting = _lasting(incident, resource)
+    is_promoted = any(fact.kind is Kind.PROMOTED for fact in lasting)
+    for fact in lasting:
+        if fact.kind is not Kind.RAN or not (is_promoted or fact.begin in arrivals):
+            yield fact
+
+
+@per_incident
+def _lasting(incident: Incident, resource: str) -> list[Fact]:
+    return [fact for fact in of_resource(incident, resource, Kind.RAN, Kind.PROMOTED, Kind.HELD) if fact.lasts]
+
+
+@per_incident
+def _unavailable_nodes(incident: Incident) -> list[Fact]:
+    return [fact for fact in facts_of(incident, Kind.ABSENT, Kind.STANDBY, Kind.MAINTENANCE) if fact.lasts]

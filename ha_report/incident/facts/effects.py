@@ -1,0 +1,152 @@
+"""Finds the facts that followed from others: the outages, bans and fencings of a failure, an absence or a split."""
+
+from collections.abc import Callable, Iterable, Iterator
+
+from ha_report.incident.constraints import tied_to, ties
+from ha_report.incident.event_lookups import TimeIndex
+from ha_report.incident.facts.listing import during, facts_of, following, of_resource
+from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.of_fencing import request_facts, result_facts
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.model import Cause
+from ha_report.incident.history.waiting import waiting_for
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.tolerances import CLOCKS, LINKS_FIRST, LONGEST_STOP
+
+OUTAGES = (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
+TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
+FENCING_RESULTS = (Kind.FENCED, Kind.FENCING_FAILED, Kind.FENCING_CONFIRMED)
+_BY_SCHEDULER = (Cause.DEPENDENCY.value, Cause.PLACEMENT.value, None)
+
+
+def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
+    """Return facts and all that followed from them, directly or not, in order of time."""
+    found = {fact.id: fact for fact in causes}
+    queue = list(found.values())
+    for fact in queue:
+        for effect in _EFFECTS[fact.kind](incident, fact) if fact.kind in _EFFECTS else ():
+            if effect.id not in found:
+                found[effect.id] = effect
+                queue.append(effect)
+    return sorted(queue, key=order_of)
+
+
+def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
+    """Yield what a failure led to, and the outage that it prolonged."""
+    yield from following(incident, failure, *OUTAGES, Kind.BANNED, Kind.HELD, Kind.STANDBY, Kind.FENCING_REQUESTED)
+    for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
+        if outage.how not in ("disabled", "removed") and (failure.time_us is not None or outage.lasts):
+            yield outage
+    if failure.detail in ("stop", "demote") and failure.time_us is not None:
+        requests = during(incident, (failure.time_us - CLOCKS, failure.span[1] + CLOCKS), Kind.FENCING_REQUESTED)
+        yield from (request for request in requests if request.node == failure.node)
+
+
+def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
+    """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
+    yield from following(incident, outage, *TRANSFERS, Kind.HELD)
+    if outage.lasts and outage.how != Cause.DEPENDENCY.value:
+        yield from _of_waiting(incident, outage)
+    if outage.how != Cause.FAILURE.value:
+        return
+    for other in _begun_within(incident, outage.span[0], outage.span[1]):
+        if other.follows is None and other.how in _BY_SCHEDULER and _is_dependent(incident, other, outage):
+            yield other
+
+
+def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
+    for tie in waiting_for(incident, fact.resource or "") if fact.lasts else ():
+        yield from (outage for outage in of_resource(incident, tie.dependent, Kind.DOWN)[-1:] if outage.lasts)
+
+
+def _is_dependent(incident: Incident, outage: Fact, needed: Fact) -> bool:
+    """Say whether constraints tie one resource to the other; without any, the scheduler's reason for the stop decides."""
+    if not ties(incident):
+        return outage.how == Cause.DEPENDENCY.value
+    return needed.resource in _needed_by(incident, outage.resource or "")
+
+
+def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
+    yield from following(incident, absence, *OUTAGES, Kind.FENCING_REQUESTED, *FENCING_RESULTS, Kind.BOOTED)
+    yield from _begun_during(incident, absence, Kind.NO_QUORUM, Kind.RAN_TWICE)
+    if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
+        stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCKS)
+        requested = (each for each in stopped if each.node == absence.node and each.how == Cause.REQUEST.value)
+        yield from {outage.resource: outage for outage in requested}.values()
+
+
+def _of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
+    yield from _results_by_request(incident).get(request.id, ())
+
+
+def _of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
+    """Yield the absence that a fencing began or prolonged, and the success that ended failed attempts."""
+    yield from (fact for fact in during(incident, result.span, Kind.ABSENT) if fact.id == result.follows)
+    yield from (fact for fact in during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
+
+
+def _of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
+    yield from _begun_during(incident, split, Kind.NO_QUORUM, Kind.RAN_TWICE, Kind.FENCING_REQUESTED)
+    yield from (fact for fact in _begun_during(incident, split, Kind.ABSENT) if fact.how == Onset.CUT_OFF.value)
+
+
+def _of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
+    if link.time_us is not None:
+        yield from during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), Kind.SPLIT)
+
+
+def _of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
+    yield from following(incident, loss, *OUTAGES)
+
+
+def _of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
+    if standby.begin.earliest_us is not None:
+        stopped = _begun_within(incident, *standby.span)
+        yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
+
+
+def _begun_during(incident: Incident, cause: Fact, *kinds: Kind) -> Iterator[Fact]:
+    return (fact for fact in during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCKS)
+
+
+def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
+    """Return the outages that began between two times."""
+    return _outages_by_begin(incident).touching(first_us, last_us)
+
+
+@per_incident
+def _outages_by_begin(incident: Incident) -> TimeIndex[Fact]:
+    return TimeIndex(facts_of(incident, *OUTAGES), lambda fact: (order_of(fact), order_of(fact)))
+
+
+@per_incident
+def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
+    return TimeIndex(of_resource(incident, resource, *OUTAGES), lambda fact: fact.span)
+
+
+@per_incident
+def _needed_by(incident: Incident, resource: str) -> frozenset[str]:
+    return frozenset((*tied_to(incident, "order", resource), *tied_to(incident, "colocation", resource)))
+
+
+@per_incident
+def _results_by_request(incident: Incident) -> dict[str, list[Fact]]:
+    found: dict[str, list[Fact]] = {}
+    for fencing, results in result_facts(incident).items():
+        if fencing.request:
+            found.setdefault(request_facts(incident)[fencing.request].id, []).extend(results)
+    return found
+
+
+_EFFECTS: dict[Kind, Callable[[Incident, Fact], Iterator[Fact]]] = {
+    Kind.FAILED: _of_failure,
+    Kind.HELD: _of_waiting,
+    Kind.ABSENT: _of_absence,
+    Kind.STANDBY: _of_standby,
+    Kind.FENCING_REQUESTED: _of_request,
+    Kind.SPLIT: _of_split,
+    Kind.LINK_DOWN: _of_link,
+    Kind.NO_QUORUM: _of_lost_quorum,
+    **dict.fromkeys(OUTAGES, _of_outage),
+    **dict.fromkeys(FENCING_RESULTS, _of_fencing),
+}
