@@ -129,6 +129,11 @@ def logged_by(incident: Incident, node: str | None, begin_us: int, end_us: int, 
     return [event for event in between(events_of(incident, *kinds), begin_us, end_us) if event.writer == node]
 
 
+def logged_during(incident: Incident, node: str | None, span: tuple[int, int] | None, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that a node logged in the span of a fact, an episode or a trouble."""
+    return logged_by(incident, node, *span, *kinds) if span else []
+
+
 def logged_about(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[Event]:
     """Return the events of `kinds` that any node logged about a node from `begin_us` to `end_us`."""
     return [event for event in between(events_of(incident, *kinds), begin_us, end_us) if event.node == node]

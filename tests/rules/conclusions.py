@@ -10,6 +10,7 @@ The head is the rule and its symptom, the severity and confidence, and the resou
 parted by " | ", and holds if each of them does.  `not` before a clause demands that none does.
 
     names     the title or the explanation has these words, and not only as a cause that is ruled out
+    at        the finding has this time of day, in UTC
     quotes    the evidence has this line
     advises   a step of the remedy or of its verification has these words
 """
@@ -60,6 +61,7 @@ def place_of(line):
 
 TESTS = {
     "names": lambda finding, words: has_words(stated_by(finding), words),
+    "at": lambda finding, time: finding.time is not None and f"{finding.time:%H:%M:%S}" == time,
     "quotes": lambda finding, place: place in map(place_of, finding.evidence),
     "advises": lambda finding, words: has_words("\n".join((*finding.remedy, *finding.verify)), words),
 }
