@@ -6,9 +6,10 @@ archived), corosync.conf(5) nodelist, cluster.conf(5) of CMAN, ha.cf(5) `node`, 
 
 import ipaddress
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
+from collectors import other_machines
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.program import discovery
@@ -24,11 +25,12 @@ class Cluster(NamedTuple):
     told_by: str | None
     asked: str  # the uname of the node that answered
     name: str | None = None
-    remote: tuple[str, ...] = ()  # that are online
+    remote: Mapping[str, str] = {}  # the addresses of remote and guest nodes, by their names
+    hints: tuple[str, ...] = ()  # on further machines that can be gathered
 
     @property
     def nodes(self) -> tuple[str, ...]:
-        """The members and the remote nodes."""
+        """The members, and the remote and guest nodes."""
         return unique([*self.members, *self.remote])
 
     @property
@@ -45,7 +47,7 @@ class Cluster(NamedTuple):
 
 def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], None] = lambda _: None) -> Cluster:
     """Return the cluster of `node`, None for that of this machine; raises UserError if it cannot be asked."""
-    texts = dict.fromkeys(READERS, "")
+    texts = dict.fromkeys([*READERS, "booth.conf"], "")
 
     def receive(arrival: stream.Arrival) -> None:
         if arrival.kind == "out" and arrival.name in texts:
@@ -63,7 +65,9 @@ def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], No
 def _cluster(texts: dict[str, str], asked: str) -> Cluster:
     found = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
     told_by, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
-    return Cluster(nodes, told_by, asked, _name(texts), unique(online_remote_nodes(texts["cib.xml"])))
+    cluster = Cluster(nodes, told_by, asked, _name(texts), other_machines.remote_nodes(texts["cib.xml"]))
+    hints = other_machines.hints(cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"])
+    return cluster._replace(hints=tuple(hints))
 
 
 def _name(texts: dict[str, str]) -> str | None:
@@ -91,16 +95,6 @@ def of_crm_node(text: str) -> list[str]:
 def of_cib(text: str) -> list[str]:
     """Return the cluster nodes of a CIB, without remote nodes."""
     return _values(text, "node", "uname", r'(?!.*type="remote")')
-
-
-def online_remote_nodes(text: str) -> list[str]:
-    """Return the remote nodes that a CIB shows as online; without guests and containers, which often have no ssh.
-
-    A remote node has the name of its resource, of the agent ocf:pacemaker:remote.  in_ccm is true, or since Pacemaker 2.1.7
-    the time when the node joined, else false or 0 (lib/pengine/unpack.c).
-    """
-    online = _values(text, "node_state", "uname", r'(?=.*remote_node="true").*\bin_ccm="(?!false|0")')
-    return [name for name in _values(text, "primitive", "id", r'.*\btype="remote"') if name in online]
 
 
 def _values(text: str, element: str, attribute: str, condition: str) -> list[str]:

@@ -193,7 +193,9 @@ sbd_devices /etc/sysconfig/sbd /etc/default/sbd | while read -r device; do
     echo "==> $device"; step sbd -d "$device" dump; [ $? = 124 ] || step sbd -d "$device" list
 done""", "sbd opens its disk for writing, and only reads (src/sbd-md.c); udev then probes the disk", 15, needs="sbd"),
     _copied("booth.conf", "/etc/booth/*.conf", "copy_all"),
-    Item("booth.txt", "booth list", NOTHING, needs="booth"),
+    Item("booth.txt", """any_there /etc/booth/*.conf || exit 127
+for file in /etc/booth/*.conf; do step booth list -c "$file" && step booth peers -c "$file"; done""",
+         "a connection to the booth daemon of this site", needs="booth"),
     _copied("drbd.conf", "/etc/drbd.conf /etc/drbd.d/*.conf /etc/drbd.d/*.res", "copy_all"),
     # drbdsetup loads the kernel module, and `drbdadm status` may register the node at usage.drbd.org.
     Item("drbd_info.txt", "run_installed 'drbdsetup status --verbose --statistics'; copy /proc/drbd", NOTHING, needs="/proc/drbd"),
@@ -244,6 +246,7 @@ DISCOVERY = (
     _copied("cluster.conf", "/etc/cluster/cluster.conf"),
     _copied("ha.cf", "/etc/ha.d/ha.cf"),
     _copied("hostcache", "/var/lib/heartbeat/hostcache"),
+    _copied("booth.conf", "/etc/booth/*.conf", "copy_all"),
 )
 
 # In the order in which they are sent: what shows a failure comes first, as a node may fail at any time.

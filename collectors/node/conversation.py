@@ -7,7 +7,7 @@ take a minute for the login, so it gets much more time.
 import re
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from collectors.node import ssh, stream
@@ -43,6 +43,10 @@ class Conversation:
     def run(self, program: str) -> str | None:
         """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
         problem, status, errors = self._attempt(program, is_slow=False)
+        address = self.access.addresses.get(self.node or "", "")
+        if self.greeting is None and "Could not resolve hostname" in errors and ssh.NODE_NAME.fullmatch(address):
+            self.access = replace(self.access, options=(*self.access.options, f"-o HostName={address}"))
+            problem, status, errors = self._attempt(program, is_slow=False)
         if self.greeting is None and _SLOW_SSHD.search(errors):
             problem, status, errors = self._attempt(program, is_slow=True)
         if problem is None and status == 0:

@@ -39,6 +39,7 @@ class Access:
     timeout_s: int = 6  # to connect
     sudo: bool = False
     environment: Mapping[str, str] = field(default_factory=dict)  # for a password
+    addresses: Mapping[str, str] = field(default_factory=dict)  # of remote nodes, for names that do not resolve
 
     @property
     def patience_s(self) -> int:

@@ -73,6 +73,8 @@ def _collect(options: Options) -> None:
         manifest = _gather(options, job, access)
     for line in (*manifest.missing(), *manifest.spared()):
         click.echo(f"ha-report: {line}", err=True)
+    for hint in () if options.quiet else job.hints:
+        click.echo(hint, err=True)
     if manifest.missing():
         _print_next_step(options, job.dest, manifest)
         sys.exit(PARTIAL)
@@ -136,6 +138,7 @@ def _gather(options: Options, job: Job, access: Access) -> Manifest:
         click.echo(UNMASKED, err=True)
     board = Board(list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose)
     limits = Limits(plain_bytes=options.node_limit << 20)
+    access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
     gathering = Gathering(job.window, access, redactor, board.tell, job.here, limits)
     with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
         folder = scratch / "bundle"

@@ -37,6 +37,7 @@ class Job:
     wait_s: int = 0
     is_open: bool = False  # the window ends "now"
     for_audit: bool = False
+    hints: tuple[str, ...] = ()  # on further machines that can be gathered
 
     @property
     def window(self) -> Window:
@@ -76,14 +77,17 @@ def fresh_job(options: Options, access: Access) -> Job:
     destination.check(
         dest, destination.archive_of(dest, options.archive) if options.archive else None, force=options.force
     )
-    nodes, here, cluster = _nodes(options, access)
+    cluster, here = _nodes(options, access)
     asked = {
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
         "service_config": options.service_config,
     }  # fmt: skip
-    manifest = Manifest(__version__, options.cluster or cluster, begin, end, now, asked)
-    return Job(options, dest, manifest, dict.fromkeys(nodes), here, wait_s=options.wait or 0, is_open=end >= now)
+    if addresses := {node: address for node, address in cluster.remote.items() if address != node}:
+        asked["addresses"] = addresses
+    manifest = Manifest(__version__, options.cluster or cluster.name, begin, end, now, asked)
+    wanted = dict.fromkeys(cluster.nodes)
+    return Job(options, dest, manifest, wanted, here, wait_s=options.wait or 0, is_open=end >= now, hints=cluster.hints)
 
 
 def retry_job(options: Options) -> Job:
@@ -122,14 +126,14 @@ def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _nodes(options: Options, access: Access) -> tuple[tuple[str, ...], str | None, str | None]:
-    """Return the nodes to gather from, which of them is this machine, and the cluster's name."""
+def _nodes(options: Options, access: Access) -> tuple[nodes.Cluster, str | None]:
+    """Return the nodes to gather from, and which of them is this machine."""
     here = this_node()
     if options.single:
-        return (here,), here, None
+        return nodes.Cluster((here,), None, here), here
     named = nodes.unique(ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split())
     if named:
-        return named, here if here in named else None, None
+        return nodes.Cluster(named, None, here), here if here in named else None
     asked, begin = options.from_node or here, time.monotonic()
     board = Board([asked], terminal=False, quiet=options.quiet, verbose=0)
     found = nodes.discover(
@@ -144,4 +148,4 @@ def _nodes(options: Options, access: Access) -> tuple[tuple[str, ...], str | Non
         )
     for name in found.nodes:
         ssh.check_name(name)
-    return found.nodes, here if here in found.nodes and not options.from_node else None, found.name
+    return found, here if here in found.nodes and not options.from_node else None

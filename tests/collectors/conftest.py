@@ -43,6 +43,8 @@ silent) exec sleep 300 ;;
 late) sleep 12; exec sh -c "$*" ;;
 busy) case $options in *ConnectTimeout=90*) exec sh -c "$*" ;; esac
     echo "Connection timed out during banner exchange" >&2; exit 255 ;;
+unlisted) case $options in *HostName=192.0.2.7*) exec sh -c "$*" ;; esac
+    echo "ssh: Could not resolve hostname unlisted: Name or service not known" >&2; exit 255 ;;
 off) echo "ssh: connect to host off port 22: Connection timed out" >&2; exit 255 ;;
 garbage) echo welcome; exec cat /dev/urandom ;;
 greets) echo "Welcome to greets!"; cat /etc/passwd; exec sh -c "$*" ;;

@@ -70,20 +70,6 @@ def test_what_ssh_says_is_put_into_words_that_help(said, words):
     assert words in ssh.meaning(said, 255, "a")
 
 
-def test_a_remote_node_is_asked_when_it_is_online():
-    """Of Pacemaker 2.1.5, with the form of 2.1.7 and later for remote02; remote03 is down, and guest01 a container."""
-    cib = """
-<resources><primitive id="remote01" class="ocf" provider="pacemaker" type="remote"/>
-<primitive class="ocf" provider="pacemaker" type="remote" id="remote02"/><primitive id="remote03" type="remote"/>
-<primitive id="r_ip" type="IPaddr2"/></resources>
-<status><node_state remote_node="true" id="remote01" uname="remote01" in_ccm="true" crm-debug-origin="x"/>
-<node_state id="remote02" uname="remote02" remote_node="true" in_ccm="1766000000"/>
-<node_state remote_node="true" id="remote03" uname="remote03" in_ccm="false"/>
-<node_state remote_node="true" id="guest01" uname="guest01" in_ccm="true"/>
-<node_state id="1" uname="node01" in_ccm="true"/></status>"""
-    assert nodes.online_remote_nodes(cib) == ["remote01", "remote02"]
-
-
 @pytest.mark.parametrize(
     ("names", "told_by", "asked", "is_member"),
     [
