@@ -32,7 +32,7 @@ LAYERS = (
 )
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
-    ("advice", "subjects"),
+    ("advice", "told_facts", "subjects"),
     ("rule",),
     ("investigation",),
     ("placement_remedies", "explained_finding", "equal_failures", "checks"),

@@ -74,14 +74,13 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     drop(graph.rivals(incident, kept, rows))
     drop(graph.rival_obstacles(kept))
     drop(graph.covered(kept))
-    drop(graph.repeats(kept, rows))
     drop(graph.foreshadowed(incident, kept))
     if has_outage(incident) and all(map(_is_background, kept.values())):
         kept.clear()
     for rule in rules():
         if rule.after_others:
             add(rule(incident, list(kept.values())))
-    for merged, others in list(recurrences(incident, kept)):
+    for merged, others in list(recurrences(incident, kept, rows)):
         claims[others[0].source] = kept[others[0].source] = merged
         drop(others)
     for edge in list(graph.causes(incident, kept)):

@@ -40,7 +40,6 @@ class Relation(Enum):
 
     RIVAL = "explains the same failure better than"
     COVERS = "quotes or explains the message of"
-    REPEAT = "is repeated by"
     FORESHADOWED = "has the same cause as the earlier monitor of"
     RECURS = "is the same fault as"
     CAUSES = "causes"
@@ -114,18 +113,6 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False
     return not (error.time and message.time) or -_CLOCKS_S <= _seconds_between(error, message) <= _TOGETHER_S
-
-
-def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
-    """Yield an edge from the first claim of a rule on a subject to each later one."""
-    firsts: dict[tuple[object, ...], int] = {}
-    for number, finding in claims.items():
-        if rules[finding.rule].repeats and (finding.node or finding.resource):
-            cause = finding.claim.faulty if finding.claim.topic == Topic.LOST_NODE else None
-            key = finding.rule, finding.severity, finding.resource, finding.node, finding.claim.over_us is None, cause
-            first = firsts.setdefault(key, number)
-            if first != number:
-                yield Edge(first, Relation.REPEAT, number)
 
 
 def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:

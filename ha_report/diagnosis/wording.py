@@ -1,13 +1,12 @@
-"""Puts the graph into words: how often a claim was repeated, what caused it, and what no claim tells."""
+"""Puts the graph into words: what caused a claim, and what no claim tells."""
 
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.explained_finding import also_relevant
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
-from ha_report.diagnosis.impact.from_facts import with_impact
+from ha_report.diagnosis.impact.from_facts import explaining, with_impact
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
@@ -15,17 +14,18 @@ from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE, with_shown_confidence
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.listing import fact_with_id, facts_of
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.history.last_state import is_down_now
-from ha_report.incident.history.listing import last_status
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
-from ha_report.incident.model import MEMBER, base_name
+from ha_report.incident.model import base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import needs_quorum
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble, TroubleKind
-from ha_report.times import microseconds
+from ha_report.incident.wording.statements import began
 from ha_report.translation import Phrase
 
 _OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
@@ -37,19 +37,15 @@ def findings_in_words(
     incident: Incident, claims: Sequence[Finding], edges: Sequence[Edge], order: Sequence[int]
 ) -> list[Finding]:
     """Return the findings of the claims with the numbers in `order`."""
-    repeated: dict[int, list[Finding]] = defaultdict(list)
-    for edge in edges:
-        if edge.relation == Relation.REPEAT:
-            repeated[edge.source].append(claims[edge.target])
     causes = {edge.target: edge.source for edge in edges if edge.relation == Relation.CAUSES}
     monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.FORESHADOWED}
     findings = []
     for number in order:
-        finding = _with_monitor(_counted(claims[number], repeated[number]), monitors.get(number))
+        finding = _with_monitor(incident, claims[number], monitors.get(number))
         if number in causes:
             finding = _with_cause(finding, claims[causes[number]], order.index(causes[number]))
         findings.append(with_misspelt_node(incident, finding))
-    for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
+    for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
         _add_once(incident, findings, addition)
     if findings:
         findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_on_other_nodes(incident, findings)))
@@ -73,7 +69,7 @@ def _on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator
         ):
             nodes.add(other.node)
             sentence = Phrase("There is a second cause: {why}.", why=other.title)
-            yield Part(Aspect.IMPACT, sentence, other.evidence[:1])
+            yield Part(Aspect.CAUSE, sentence, other.evidence[:1])
 
 
 def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
@@ -124,25 +120,14 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
     )
 
 
-def _counted(first: Finding, later: Sequence[Finding]) -> Finding:
-    if not later:
-        return first
-    last = later[-1].time
-    until = Phrase(", most recently at {time}", time=clock(microseconds(last))) if last else ""
-    often = Phrase("It happened {count} times{until}.", count=len(later) + 1, until=until)
-    return first._replace(cause=Phrase.joined([first.cause, often]))
-
-
-def _with_monitor(start: Finding, monitor: Finding | None) -> Finding:
+def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -> Finding:
     """Return a failed start with the failed monitor that made the cluster restart the resource."""
-    if monitor is None or monitor.time is None:
+    if monitor is None or monitor.time is None or not monitor.claim.facts:
         return start
-    sentence = Phrase(
-        "Before that, at {time}, its monitor failed on {node} for the same reason.",
-        time=clock(microseconds(monitor.time)),
-        node=monitor.node,
-    )
-    return start._replace(time=monitor.time, parts=(Part(Aspect.IMPACT, sentence, monitor.evidence), *start.parts))
+    failed = fact_with_id(incident, monitor.claim.facts[0])
+    sentence = Phrase("{failure}, for the same reason.", failure=began(incident, [failed]).text)
+    part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
+    return explaining(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
 
 def _with_cause(effect: Finding, cause: Finding, place: int) -> Finding:
@@ -178,18 +163,20 @@ def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
     return finding._replace(parts=parts, remedy=(*finding.remedy, *card.remedy))
 
 
-def _with_planned_fencing(incident: Incident, finding: Finding) -> Finding | None:
-    """Return a finding on lost links with the nodes that were to be fenced, if the logs end before the result."""
+def _with_fence_race(incident: Incident, finding: Finding) -> Finding | None:
+    """Return a finding on lost links with the warning that two nodes decided to fence each other, if no result is known."""
     if finding.claim.topic != Topic.NETWORK or fencings(incident):
         return None
-    planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled") if event.node}
-    sentences = [
-        Phrase("{writer|The cluster} decided to fence {node}.", writer=writer, node=node) for writer, node in planned
-    ]
-    if any((node, writer) in planned for writer, node in planned if node != writer):
-        sentences.append(Phrase("This is a fence race: without a delay on one side, both nodes can be powered off."))
-    part = Part(Aspect.IMPACT, Phrase.joined(sentences), quotes(incident, planned.values()))
-    return finding._replace(parts=(*finding.parts, part))
+    planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled")}
+    rivals = [node for writer, node in planned if node and node != writer and (node, writer) in planned]
+    sentence = Phrase(
+        "{nodes} decided to fence each other. In such a fence race both can be powered off, unless one has a delay.",
+        nodes=listed(rivals),
+    )
+    parts = [Part(Aspect.MEANING, sentence)] if rivals else []
+    return finding._replace(
+        parts=(*finding.parts, *parts), evidence=(*finding.evidence, *quotes(incident, planned.values()))
+    )
 
 
 def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
@@ -198,11 +185,4 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
         return finding
     if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
         return None
-    status = last_status(incident)
-    members = listed(node for node, state in status.node_states.items() if state.startswith(MEMBER)) if status else ""
-    sentence = (
-        Phrase("Only the side of {nodes} has quorum. Without it, nodes run no resources by default.", nodes=members)
-        if status and status.snapshot.cluster.quorum
-        else Phrase("Quorum is also lost. Without it, nodes run no resources by default.")
-    )
-    return finding._replace(parts=(*finding.parts, Part(Aspect.IMPACT, sentence)))
+    return explaining(finding, (fact for fact in facts_of(incident, Kind.NO_QUORUM) if fact.lasts))

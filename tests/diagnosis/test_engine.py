@@ -186,7 +186,8 @@ def test_a_node_that_is_lost_again_and_again_is_one_finding_with_its_count(monke
     incident, _ = failed
     losses = [PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=number)) for number in range(7)]
     [finding] = diagnosed_with(monkeypatch, incident, *losses)
-    assert finding.cause == "a cause It happened 7 times, most recently at 12:06:00."
+    assert finding.cause == "a cause It happened 7 times."
+    assert finding.time == losses[-1].time
 
 
 def test_a_failure_that_repeats_is_one_finding_with_its_count():

@@ -35,7 +35,7 @@ def test_the_failures_in_between_are_only_compared_and_the_finding_says_so(tmp_p
     diagnosis = diagnosis_after(tmp_path, 9)
     assert compared_days(diagnosis) == [1, 2, 3, 4, 5, 6, 7]
     [finding] = diagnosis.findings
-    assert "failed this way 9 times" in finding.cause
+    assert "9 times" in finding.cause
     assert COMPARED in finding.cause
 
 
