@@ -6,7 +6,9 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.wording.statements import began
+from ha_report.incident.nodes.fence_devices import waiting_resources
+from ha_report.incident.phrases import some
+from ha_report.incident.wording.statements import began, ended
 from ha_report.translation import Phrase
 
 _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
@@ -29,6 +31,22 @@ def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect 
     return [Part(aspect, each.sentence, quotes(incident, each.sources), facts=each.facts) for each in statements]
 
 
+def end_parts(facts: Iterable[Fact]) -> list[Part]:
+    """Return a part of the impact for each fact that has ended."""
+    statements = filter(None, (ended([fact]) for fact in facts))
+    return [Part(Aspect.IMPACT, each.sentence, facts=each.facts) for each in statements]
+
+
 def ids_of(*facts: Fact | None) -> tuple[str, ...]:
     """Return the ids for a claim.  A fact on a node that is known only by its number is not listed, and has none."""
     return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
+
+
+def until_fenced(incident: Incident, node: str) -> Part:
+    """Return what it means that a node waits to be fenced, with the resources that a status shows there."""
+    sentence = Phrase(
+        "The cluster recovers {resources|its resources} only after {node} is fenced or comes back.",
+        resources=some(waiting_resources(incident, node)),
+        node=node,
+    )
+    return Part(Aspect.MEANING, sentence)

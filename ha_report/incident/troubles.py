@@ -13,6 +13,7 @@ from ha_report.incident.nodes import fence_devices
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import lines_of_agent
 from ha_report.incident.operations.run_periods import period_of
+from ha_report.incident.phrases import clock
 from ha_report.incident.service_names import service_names
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.times import SECOND, microseconds
@@ -114,7 +115,7 @@ def of_reports(
         agent,
         frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
         reports=lines,
-        named=named,
+        named={"time": clock(first.time_us), **named},
         lasts=False if is_over else None,
     )
 

@@ -6,6 +6,7 @@ from ha_report.diagnosis.investigation.before import failure_before, job_before
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
+from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
 from ha_report.diagnosis.investigation.row_hypotheses import row_hypotheses
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
@@ -36,6 +37,8 @@ def explain(
     the row by which the rule knows of the trouble, and `nodes` are all on which it happened.
     """
     found = found or row_for(incident, trouble)
+    if of_episode := node_hypotheses(incident, trouble, has_row=found is not None):
+        return Explanation(trouble, of_episode[0], (of_rule, *of_episode), fault=of_episode[0])
     of_rows = row_hypotheses(incident, trouble, found, nodes) if found else []
     confirmed = (each for each in of_rows[1:] if each.row)
     known = _as_sure_as_its_words(next(confirmed, of_rows[0]), found, of_rule) if found else None

@@ -81,7 +81,7 @@ class CardFault(NamedTuple):
             )
         return (
             *steps,
-            Phrase("Give the cluster a second link over another card, so that it survives the loss of one."),
+            Phrase("Make sure that the cluster has a link over another card, so that it survives the loss of one."),
         )
 
 

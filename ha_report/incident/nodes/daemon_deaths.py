@@ -20,7 +20,7 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.incident.tolerances import AFTER_SPLIT, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
+from ha_report.incident.tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
 COROSYNC = "corosync"
 _LAYER = when_used("cluster layer|[Cc]orosync|OpenAIS|CPG API")
@@ -88,6 +88,12 @@ def _after_split(incident: Incident, event: Event) -> bool:
 def _splits(incident: Incident) -> TimeIndex[Departure]:
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
     return TimeIndex(cut_off, lambda each: (each.time_us, (each.back_us or each.time_us) + AFTER_SPLIT))
+
+
+def outage_of_daemon(death: Event) -> tuple[int, int]:
+    """Return the time in which a daemon that died may have been out of service: it can hang before it is killed."""
+    time_us = death.time_us or 0
+    return time_us - DAEMON_OUTAGE, time_us + DAEMON_OUTAGE
 
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:

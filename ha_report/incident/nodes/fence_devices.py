@@ -15,13 +15,13 @@ from ha_report.incident.configuration_lookups import (
     parameters_of,
     properties_of,
 )
-from ha_report.incident.event_lookups import events_of, file_rank, results_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, results_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
-from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT
+from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, FENCING_DEVICE
 from ha_report.times import SECOND
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
@@ -122,6 +122,20 @@ def agent_statements(incident: Incident) -> list[Event]:
             second = None if event.time_us is None else event.time_us // (2 * SECOND)
             found.setdefault((text, event.writer, second), event)
     return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
+
+
+def statements_before(incident: Incident, result: Event) -> list[Event]:
+    """Return what fence agents reported during the run that a result ended, and their lines without a time."""
+    lines, end_us = agent_statements(incident), result.time_us
+    if end_us is None:
+        return lines
+    return [*between(lines, end_us - AGENT_BEFORE_RESULT, end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
+
+
+def results_after(incident: Incident, statement: Event) -> list[Event]:
+    """Return the results that may be of the run in which a fence agent reported something, or of its retry."""
+    results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
+    return [] if statement.time_us is None else between(results, statement.time_us, statement.time_us + FENCING_DEVICE)
 
 
 def words_of_agent(event: Event) -> str:

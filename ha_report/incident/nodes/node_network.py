@@ -5,11 +5,13 @@
 
 import ipaddress
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from ha_report.incident.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
+from ha_report.incident.tolerances import ONE_GATHERING
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
@@ -174,3 +176,9 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
 
     best = max(network.routes, key=prefix, default=None)
     return best if best is not None and prefix(best) >= 0 else None
+
+
+def are_gathered_together(times_us: Iterable[int | None]) -> bool:
+    """Say whether outputs show the same moment, as far as their times are known."""
+    known = [time_us for time_us in times_us if time_us is not None]
+    return not known or max(known) - min(known) <= ONE_GATHERING

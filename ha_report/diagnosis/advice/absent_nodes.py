@@ -1,0 +1,84 @@
+"""Steps for a machine that went down or was frozen: how to find out why, and how to bring it back."""
+
+from collections.abc import Iterator
+from math import ceil
+
+from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
+from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.history.boot_ends import BootEnd, Ending
+from ha_report.incident.history.present import outside_cluster, rejoined_after_boot
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.stalls import SECOND_MS, token_timeout
+from ha_report.translation import Phrase
+
+_MARGIN, _STEP_S = 1.5, 5  # an advised timeout is this much longer than the pause, in round seconds
+_LONGEST_BRIDGED_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
+
+
+def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
+    """Yield the steps for a machine that went down without a word, or whose last lines are not in the files."""
+    node = end.boot.node
+    if end.how is Ending.UNKNOWN:
+        yield from find_out(incident, node, end.time_us)
+        return
+    yield Phrase(
+        "The logs of {node} do not show the reason. Check the event log of its BMC or hypervisor, and its console."
+        " Set up kdump to catch a panic next time.",
+        node=node,
+    )
+
+
+def find_out(incident: Incident, node: str, time_us: int) -> Iterator[str]:
+    """Yield how to read what a machine logged before it went down."""
+    yield Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node)
+    yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
+
+
+def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Iterator[str]:
+    """Yield how to find out why a machine stood still, and how to make the cluster wait for it."""
+    yield Phrase(
+        "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
+        " that time:",
+        node=node,
+    )
+    yield system.UPTIME.on(node)
+    yield cluster_daemons.KERNEL_MESSAGES.on(node)
+    timeout = token_timeout(incident, node)
+    if timeout is None or seconds is None or not timeout.length_ms < seconds * SECOND_MS <= _LONGEST_BRIDGED_MS:
+        yield Phrase("If such pauses cannot be avoided, set a longer token in corosync.conf (deadtime in ha.cf).")
+        return
+    wanted_s = ceil(seconds * _MARGIN / _STEP_S) * _STEP_S
+    yield Phrase(
+        'If such pauses cannot be avoided, set "{setting}" in {file} on all nodes. The cluster will then also take'
+        " longer to detect a real failure.",
+        setting=f"token: {wanted_s * SECOND_MS}" if timeout.is_token else f"deadtime {wanted_s}",
+        file="corosync.conf" if timeout.is_token else "ha.cf",
+    )
+
+
+def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterator[str]:
+    """Yield how to bring a node that is up into the cluster, now and after each boot, if it is outside since it left."""
+    outside = outside_cluster(incident, node)
+    if outside is None or outside.is_refused or rejoined_after_boot(incident, node, left_us):
+        return
+    for unit in (unit for unit in outside.disabled if unit.state == "masked"):
+        yield Phrase("If {unit} is no longer meant to be masked, unmask it:", unit=unit.name)
+        yield system.UNMASK.given(unit=unit.name).on(node)
+    if not outside.is_known:
+        yield Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node)
+        yield from (command.on(node) for command in (cluster_daemons.CLUSTER_SERVICES, cluster_daemons.CLUSTER_LOG))
+    yield Phrase("Start the cluster on {nodes}:", nodes=node)
+    yield start_cluster(incident).on(node)
+    if any(unit.state == "disabled" for unit in outside.disabled):
+        yield Phrase("If {node} should rejoin by itself after a boot, enable the cluster there:", node=node)
+        yield cluster_daemons.START_AT_BOOT.on(node)
+
+
+def second_link(incident: Incident) -> Iterator[str]:
+    """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
+    numbers = {fact.detail for fact in facts_of(incident, Kind.LINK_DOWN)}
+    has_several = len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in node_list(incident))
+    if not has_several:
+        yield Phrase("Give the cluster a second link over another card, so that it survives the loss of one.")

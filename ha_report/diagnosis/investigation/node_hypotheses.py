@@ -1,0 +1,144 @@
+"""Why a node left: a request, a panic, the watchdog, a frozen machine, its network card, or the end of corosync."""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.diagnosis.impact.booted_nodes import find_out
+from ha_report.diagnosis.impact.frozen_nodes import look_at_stall
+from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.network_cards import card_fault
+from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.incident.event_lookups import logged_during, quotes
+from ha_report.incident.facts.episodes import Episode
+from ha_report.incident.facts.model import lines
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.boot_ends import BootEnd, Ending, panic_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Source
+from ha_report.incident.node_trouble import NodeTrouble
+from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of, token_timeout
+from ha_report.incident.system_facts import Panic
+from ha_report.incident.trouble import Trouble
+from ha_report.translation import Phrase
+
+WHY_FROZEN = Phrase(
+    "Most likely the machine was overloaded, or its hypervisor paused it for a snapshot, backup or migration."
+)
+_OF_CLUSTER = {
+    "quorum": Phrase("it had lost its quorum"),
+    "corosync": Phrase("corosync did not respond"),
+    "Pacemaker": Phrase("Pacemaker did not respond, or considered the node unclean"),
+    "": Phrase("sbd got no response from the cluster or the storage"),
+}
+
+
+def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> list[Hypothesis]:
+    """Return the causes that the episode of a node shows, the most direct first.
+
+    How the machine ended explains more than a known message does, and that more than the circumstances of a loss.
+    """
+    if not isinstance(trouble, NodeTrouble):
+        return []
+    found = list(_of_ending(incident, trouble))
+    if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_row:
+        found += _of_loss(incident, trouble, trouble.episode)
+    return found
+
+
+def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
+    node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
+    if request and request.reason:
+        yield Hypothesis(Basis.FAULT, "certain", request.reason, sources=lines(*request.sources))
+    elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
+        yield _of_panic(node, panic)
+    elif end and end.how is Ending.WATCHDOG:
+        yield _of_watchdog(end)
+
+
+def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iterator[Hypothesis]:
+    node, noticed_us = episode.node, episode.departure.time_us
+    if stall := stall_of(incident, node, noticed_us):
+        yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall.length), WHY_FROZEN)
+    if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
+        sources = tuple(Source(line.file, line.line) for line in card.lines)
+        yield Hypothesis(Basis.FAULT, "certain", card.fault, sources=sources, fix=card.remedy, thing=card.nic)
+    may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
+    if may_have_run and (stall := blind_observer(incident, episode.departure)):
+        clause = Phrase(
+            "{writer}, which reported that, was itself frozen {length}", writer=stall.node, length=stall.length
+        )
+        missed = Phrase(
+            "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node
+        )
+        yield _of_stall(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
+    reports = logged_during(incident, node, trouble.period, "connection-lost")
+    if report := next((event for event in reports if "cluster layer" in event.text), None):
+        clause, fix = Phrase("corosync exited while the machine was up"), tuple(find_out(incident, node, noticed_us))
+        yield Hypothesis(Basis.FAULT, OPEN_CAUSE, clause, sources=lines(report), fix=fix, thing="corosync")
+
+
+def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypothesis:
+    return Hypothesis(
+        Basis.FAULT,
+        "certain",
+        clause,
+        cause,
+        parts=deciding_timeout(incident, stall.node),
+        sources=lines(stall.event),
+        fix=tuple(look_at_stall(incident, stall.node, stall.seconds)),
+        thing=f"stall of {stall.node}",
+    )
+
+
+def deciding_timeout(incident: Incident, node: str | None) -> tuple[Part, ...]:
+    """Return the setting that decides whether a pause of a node is too long, if a file has it."""
+    timeout = token_timeout(incident, node)
+    return (Part(Aspect.CAUSE, timeout.sentence, quotes(incident, [timeout.source])),) if timeout else ()
+
+
+def _of_panic(node: str, panic: Panic) -> Hypothesis:
+    """Return the explanation that a saved panic gives."""
+    is_triggered = "sysrq" in panic.reason
+    if is_triggered:
+        cause = Phrase("Somebody, or a program, crashed it on purpose through /proc/sysrq-trigger or the SysRq key.")
+        fix: tuple[str, ...] = (Phrase("Find out who was working on {node} at that time.", node=node),)
+    else:
+        cause = (
+            Phrase("It happened in the kernel module {module}.", module=panic.module) if panic.module else Phrase("")
+        )
+        step = Phrase(
+            "Send the crash dump of {node} to the vendor of the kernel or the module, and ask for a fix.", node=node
+        )
+        fix = (step,)
+    clause = Phrase("its kernel panicked ({reason})", reason=panic.reason)
+    return Hypothesis(Basis.FAULT, "certain", clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
+
+
+def _of_watchdog(end: BootEnd) -> Hypothesis:
+    node, fix = end.boot.node, tuple(_after_watchdog(end))
+    if "disk" in end.lacked:
+        clause = Phrase("sbd had lost its disk, and the watchdog reset the machine")
+        cause = Phrase("Without most of its disks, sbd keeps a node alive only while the cluster there is healthy.")
+        if "quorum" in end.lacked:
+            cause = Phrase.joined(
+                [cause, Phrase("{node} had lost quorum, or its peer in a two-node cluster.", node=node)]
+            )
+    else:
+        clause = Phrase("{why}, so the sbd watchdog reset the machine", why=_OF_CLUSTER[end.lacked[0]])
+        cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
+    sources = tuple(Source(each.file, each.line) for each in end.sources)
+    confidence = "certain" if end.is_stated else "likely"
+    return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, thing=f"sbd {end.lacked[0]}")
+
+
+def _after_watchdog(end: BootEnd) -> Iterator[str]:
+    node = end.boot.node
+    if "disk" in end.lacked:
+        yield Phrase("On {node}, look at the disk and the paths to it:", node=node)
+        yield from (command.on(node) for command in (cluster_daemons.SBD_SETTINGS, system.DISKS, system.DISK_PATHS))
+        yield Phrase("Repair the path to the storage. With three SBD disks, the loss of one resets no node.")
+    elif "quorum" in end.lacked:
+        yield Phrase("Find out why {node} lost the other nodes. The reset itself worked as intended.", node=node)
+    else:
+        yield Phrase("Find out why the cluster hung on {node}. The reset itself worked as intended.", node=node)

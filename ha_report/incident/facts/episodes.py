@@ -1,0 +1,182 @@
+"""Each reported departure of a node with its absence and its facts: what rules ask instead of searching the events."""
+
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import TimeIndex, between, written_by
+from ha_report.incident.facts.effects import with_effects
+from ha_report.incident.facts.listing import during, facts_of, of_node
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.of_fencing import request_facts, result_facts
+from ha_report.incident.facts.of_nodes import absent_facts
+from ha_report.incident.history.absences import Absence, Onset, absence_at, absences
+from ha_report.incident.history.boot_ends import BootEnd, Request, end_of, shutdown_between, with_requester
+from ha_report.incident.history.bounds import at, within
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.boots import Boot, next_boot
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
+from ha_report.incident.operations.fenced_for_failure import blamed_failure
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    FENCING_RETRIES,
+    LINK_PINGS,
+    LONGEST_TOKEN,
+    NEW_MEMBERSHIP,
+    POWER_CYCLE,
+    ROUNDING,
+)
+
+_OF_KIND = {"shutdown": Onset.REQUEST, "left": Onset.LEFT, "cut off": Onset.CUT_OFF}
+
+
+class Episode(NamedTuple):
+    """A departure that other nodes reported, and what belongs to it."""
+
+    departure: Departure
+    absence: Absence | None  # None: the history has no such node, as only its number is known, or it stayed in a split
+    fact: Fact  # without an absence it is not listed, and has no id
+    boot_end: BootEnd | None  # how its machine went down, if it has booted since
+
+    @property
+    def node(self) -> str:
+        """The name of the node, or "node 2"."""
+        return self.departure.node
+
+    @property
+    def onset(self) -> Onset:
+        """How it began."""
+        return Onset(self.fact.how)
+
+    @property
+    def fenced(self) -> Fencing | None:
+        """The first fencing that succeeded, or was confirmed by hand."""
+        return self.absence.fenced if self.absence else None
+
+
+@per_incident
+def episodes(incident: Incident) -> dict[Departure, Episode]:
+    """Return the episode of each departure, in order of time."""
+    reported = {absence.departure: absence for absence in absences(incident)} if departures(incident) else {}
+    found = {}
+    for departure in departures(incident):
+        absence = reported.get(departure) or absence_at(incident, departure.node, departure.time_us)
+        fact = absent_facts(incident)[absence] if absence else _unlisted_fact(incident, departure)
+        found[departure] = Episode(departure, absence, fact, end_of(incident, departure))
+    return found
+
+
+def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
+    onset, begin = _OF_KIND.get(departure.kind, Onset.LOST), at(departure.time_us)
+    if onset in (Onset.LOST, Onset.CUT_OFF):
+        begin = within(in_ring_until(incident, departure), silent_since(incident, departure))
+    end = None if departure.back_us is None else at(departure.back_us)
+    observers = tuple(sorted({report.writer for report in departure.reports if report.writer}))
+    return Fact(Kind.ABSENT, begin, end, node=departure.node, others=observers, how=onset.value)
+
+
+def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
+    """Return the episodes that may have lasted in a span.  No cluster takes longer than its token to notice a loss."""
+    return _by_time(incident).touching(*span)
+
+
+@per_incident
+def _by_time(incident: Incident) -> TimeIndex[Episode]:
+    def span_of(episode: Episode) -> tuple[int, int]:
+        return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCKS, episode.fact.span[1]
+
+    return TimeIndex(episodes(incident).values(), span_of)
+
+
+def reset_span(episode: Episode) -> tuple[int, int]:
+    """Return when a fence device would have answered if it had reset the node: when that was off, or on again."""
+    noticed_us = episode.departure.time_us
+    return (episode.fact.time_us or noticed_us) - LINK_PINGS, noticed_us + POWER_CYCLE
+
+
+def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
+    """Return the loss of quorum that the new membership meant for those that reported a departure."""
+    noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
+    for loss in during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), Kind.NO_QUORUM):
+        if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
+            return loss
+    return None
+
+
+def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:
+    """Say whether the cluster had the node fenced because an operation had failed there."""
+    decisions = (event for event in episode.departure.proof if event.kind == "fencing-scheduled")
+    if any(blamed_failure(incident, decision) for decision in decisions):
+        return True
+    request = episode.absence and episode.absence.request
+    if request and request.decision and request.decision.reason:
+        return blamed_failure(incident, request.decision) is not None
+    return request is not None and request_facts(incident)[request].id in _effects_of_stops(incident)
+
+
+@per_incident
+def _effects_of_stops(incident: Incident) -> set[str]:
+    stops = (fact for fact in facts_of(incident, Kind.FAILED) if fact.detail in ("stop", "demote"))
+    return {fact.id for fact in with_effects(incident, stops)}
+
+
+def shutdown_of(incident: Incident, episode: Episode) -> Request | None:
+    """Return the shutdown of the machine, or else of its cluster, with who asked for it."""
+    if episode.boot_end and episode.boot_end.request:
+        return episode.boot_end.request
+    departure = episode.departure
+    starts = between(written_by(incident, episode.node, ("stack-started",)), 0, departure.proof[0].time_us or 0)
+    since_us = max([departure.since_us, *(start.time_us or 0 for start in starts[-1:])])
+    if request := shutdown_between(incident, episode.node, since_us, departure.time_us + ROUNDING):
+        return request
+    stop = next((event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")), None)
+    if stop is None:
+        return None
+    return with_requester(
+        incident, episode.node, Request(stop.time_us or 0, is_reboot=False, sources=(stop,), of_machine=False)
+    )
+
+
+def lasting_absence(incident: Incident, node: str) -> Fact | None:
+    """Return the absence in which a node is when the files end."""
+    return next((fact for fact in of_node(incident, node, Kind.ABSENT)[-1:] if fact.lasts), None)
+
+
+def fact_of_boot(incident: Incident, boot: Boot) -> Fact:
+    """Return the fact of a boot."""
+    return next(fact for fact in during(incident, (boot.time_us, boot.time_us), Kind.BOOTED) if fact.node == boot.node)
+
+
+def fact_of_fencing(incident: Incident, fencing: Fencing) -> Fact:
+    """Return the last result of a fencing: its success, its confirmation, or its failure."""
+    return result_facts(incident)[fencing][-1]
+
+
+def failure_of_fencing(incident: Incident, fencing: Fencing) -> Fact | None:
+    """Return the fact of the attempts that failed, if any did."""
+    return next((fact for fact in result_facts(incident)[fencing] if fact.kind is Kind.FENCING_FAILED), None)
+
+
+def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
+    """Return by when nothing waited for a failed fencing any longer.  A test by hand has no such end until one succeeds."""
+    failed = failure_of_fencing(incident, fencing)
+    if failed is None or failed.end is None:
+        return None
+    has_succeeded = any(fact.node == fencing.node for fact in during(incident, failed.span, Kind.FENCED))
+    return failed.end.time_us if has_succeeded or not fencing.client else None
+
+
+def fencing_told_by(incident: Incident, notice: Event) -> Fencing | None:
+    """Return the fencing of which a running node was notified: its latest, if it had several."""
+    time_us = notice.time_us or 0
+    near = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
+    own = (fencing for fencing in near if fencing.node == notice.writer)
+    return min(own, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
+
+
+def boot_from(incident: Incident, fencing: Fencing) -> Boot | None:
+    """Return the boot that followed a fencing.  It can be earlier than the result."""
+    return next_boot(
+        incident, fencing.node, fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE
+    )

@@ -1,0 +1,92 @@
+"""Which facts belong to a split or to a lost network, and the reports of silence after which the logs end."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.facts.episodes import episodes, episodes_during
+from ha_report.incident.facts.listing import during
+from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.of_cluster import split_facts
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.members_left import name_of
+from ha_report.incident.nodes.partitions import Partition
+from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCKS, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
+
+_OF_CONTACT = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
+
+
+class Silence(NamedTuple):
+    """A node's report that it has no link to another, or no token, after which its log says nothing about members."""
+
+    report: Event
+    fenced: list[Fact]  # the fencings that followed
+
+
+def fact_of_partition(incident: Incident, partition: Partition) -> Fact:
+    """Return the split; if the files name only one side, the loss of the other."""
+    loss = episodes(incident)[partition.departures[0]].fact
+    return split_facts(incident).get(partition) or loss._replace(how=Onset.LOST.value)
+
+
+def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
+    """Return one fact for each link that was down when the cluster split."""
+    down = during(incident, (partition.begin_us, partition.begin_us), Kind.LINK_DOWN)
+    return [same[0] for same in grouped(down, lambda fact: fact.detail).values()]
+
+
+def is_part_of_departure(incident: Incident, link: Fact) -> bool:
+    """Say whether a link went down as a node left, and had not come back when the others reported that."""
+    went_down = link.span[0], link.time_us or 0
+    ends = {link.node, *link.others}
+    has_unknown_end = not link.others or name_of(link.others[0]) is None
+    return any(
+        (has_unknown_end or episode.node in ends) and link.span[1] >= episode.departure.time_us - CLOCKS
+        for episode in episodes_during(incident, went_down)
+    )
+
+
+def last_silences(incident: Incident) -> Iterator[Silence]:
+    """Yield the reports of silence that belong to no departure."""
+    reports = (
+        distinct_events(events_of(incident, *_OF_CONTACT)) if events_of(incident, "link-lost", "token-lost") else []
+    )
+    for own in grouped(reports, lambda event: event.writer).values():
+        for report in _unanswered(own):
+            time_us = report.time_us
+            if time_us is not None and not episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)):
+                yield Silence(report, during(incident, (time_us, time_us + LONGEST_TOKEN), Kind.FENCED))
+
+
+def _unanswered(events: list[Event]) -> list[Event]:
+    """Return a node's reports since its last line on members or links.  A corosync that starts has no links at first."""
+    reports: list[Event] = []
+    is_starting = False
+    for event in events:
+        if event.kind not in ("link-lost", "token-lost"):
+            reports = []
+            is_starting = event.kind == "stack-started" or (is_starting and event.kind == "membership")
+        elif "processor failed" in event.text or (event.kind == "link-lost" and event.value and not is_starting):
+            reports.append(event)
+    return reports
+
+
+def links_of_node(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
+    """Return the links of a node that were down when it reported a lost network."""
+    return [fact for fact in during(incident, (time_us, time_us), Kind.LINK_DOWN) if node in (fact.node, *fact.others)]
+
+
+def outages_from(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
+    """Return the outages that the scheduler began on a node that had reported a lost network."""
+    first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_ACTS
+    outages = during(incident, (first_us, last_us), Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
+    return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
+
+
+def plans_to_leave(incident: Incident, node: str | None, time_us: int) -> list[Event]:
+    """Return the plans to move resources off such a node.  The cluster may act on another sign while an agent retries."""
+    plans = between(events_of(incident, "action-planned"), time_us - LINKS_FIRST, time_us + ATTRIBUTE_ACTS)
+    return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in (plan.value or "")]
