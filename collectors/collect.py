@@ -7,7 +7,7 @@ import os
 import secrets
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
-from collectors.node import collected_items, shared_paths, ssh, stream
+from collectors.node import collected_items, need_questions, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.program import Window, for_paths, program
 from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver
@@ -38,6 +38,13 @@ class Progress(NamedTuple):
     seconds: float
     done: NodeRecord | None = None
     waits_for: str = ""  # if nothing has come for some seconds
+
+
+class _FollowUp(NamedTuple):
+    """What a node is asked once all nodes have answered."""
+
+    paths: list[str]
+    need_tests: list[str]
 
 
 @dataclass
@@ -68,10 +75,7 @@ class Gathering:
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
             self.on_all(self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile)
-            known = {node: paths for node, receiver in receivers.items() if (paths := _paths_of(receiver))}
-            self.on_all(
-                self.add_paths, [(receivers[node], paths) for node, paths in shared_paths.lacking(known).items()]
-            )
+            self.on_all(self.follow_up, list(_follow_ups(receivers)))
             for node, only in wanted.items():
                 receivers[node].write_files(only)
                 self.close(receivers[node], only, settled=True)
@@ -153,17 +157,20 @@ class Gathering:
             if self.stopped:
                 session.stop()
 
-    def add_paths(self, receiver: NodeReceiver, paths: list[str]) -> None:
-        """Add the status of paths that other nodes have named to the list of this one; the list says if that fails."""
+    def follow_up(self, receiver: NodeReceiver, asked: _FollowUp) -> None:
+        """Add a node's answers on the paths and needs of all nodes to its files, which show it if that fails."""
         record = receiver.record
         again = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
-            self.ask(
-                again, for_paths(self.window, paths, self.key), time.monotonic() - record.seconds, tells_items=False
-            )
-        came = again.files.get(collected_items.PATHS)
-        lines = came.plain.take() if came else iter([b"# the paths that other nodes name could not be looked at\n"])
-        receiver.files[collected_items.PATHS].plain.fill(lines)
+            text = for_paths(self.window, asked.paths, self.key, asked.need_tests)
+            self.ask(again, text, time.monotonic() - record.seconds, tells_items=False)
+        for name, questions, failure in (
+            (collected_items.PATHS, asked.paths, b"# the paths that other nodes name could not be looked at\n"),
+            (collected_items.SERVICE_NEEDS, asked.need_tests, b"# the needs could not be tested\n"),
+        ):
+            if questions:
+                came = again.files.get(name)
+                receiver.files[name].plain.fill(came.plain.take() if came else iter([failure]))
         record.received_bytes += again.record.received_bytes
         self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
 
@@ -177,11 +184,27 @@ class Gathering:
             record.state, record.problem = bundle.PARTIAL, "the connection closed before the transfer was complete"
 
 
-def _paths_of(receiver: NodeReceiver) -> list[str]:
-    """Return the paths that a node has looked at; none if it has trouble, and is not to be asked again."""
-    file, status = receiver.files.get(collected_items.PATHS), receiver.status.get(collected_items.PATHS, ("",))[0]
+def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeReceiver, _FollowUp]]:
+    """Yield the nodes that need a second login, with their questions."""
+    known, needs = {}, {}
+    for node, receiver in receivers.items():
+        if paths := shared_paths.paths_in(_sound_file(receiver, collected_items.PATHS)):
+            known[node] = paths
+        if recorded := need_questions.recorded_needs(_sound_file(receiver, collected_items.SERVICE_NEEDS)):
+            needs[node] = recorded
+    lacking = shared_paths.lacking(known)
+    for node, receiver in receivers.items():
+        can_test = node in needs and receiver.record.user_id == 0
+        asked = _FollowUp(lacking.get(node, []), need_questions.calls_for(node, needs) if can_test else [])
+        if asked.paths or asked.need_tests:
+            yield receiver, asked
+
+
+def _sound_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
+    """Return the blocks of a node's file; none if the node has trouble, and is not to be asked again."""
+    file, status = receiver.files.get(name), receiver.status.get(name, ("",))[0]
     is_sound = receiver.record.state == bundle.COMPLETE and status == "0"
-    return shared_paths.paths_in(file.plain.look()) if file and is_sound else []
+    return file.plain.look() if file and is_sound else ()
 
 
 def _expected(window: Window, only: Collection[str] | None) -> dict[str, str]:

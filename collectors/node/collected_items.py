@@ -209,7 +209,9 @@ for file in /etc/booth/*.conf; do step booth list -c "$file" && step booth peers
 )  # fmt: skip
 
 # What the resources need.  These read what cib.xml, agents.txt and boots.txt had, so they come in a later phase.
+SERVICE_NEEDS = "needs.txt"
 NEEDS = (
+    Item(SERVICE_NEEDS, "needs", f"asks the resolver for the services' hosts; {LOADS_UNITS}; {PACKAGES}", 20),
     Item("service_config.txt", "service_configurations | titled service-config", LOADS_UNITS, 15),
     Item("accounts.txt", "accounts | titled accounts", NOTHING),
     Item("package_log.txt", "package_changes | titled package-log", NOTHING),

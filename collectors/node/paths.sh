@@ -171,7 +171,6 @@ service_paths() {
     {
         parameter_paths "$work/with-blanks"
         while IFS= read -r whole_value; do printf '?%s\n' "$whole_value"; done <"$work/with-blanks"
-        [ ! -s "$work/needs.txt" ] || matching '^program\|^required\|^file' <"$work/needs.txt" | cut -f 3
         paths_of_failures
         printf '?%s\n' /etc/corosync/authkey /etc/pacemaker/authkey
         program_paths

@@ -30,12 +30,15 @@ SCRIPTS = (
     "machine.sh",
     "service_files.sh",
     "service_config.sh",
+    "needs.sh",
+    "needs_of_processes.sh",
+    "needs_in_text.sh",
+    "needs_in_files.sh",
+    "need_tests.sh",
     "processes.sh",
     "limits.sh",
     "node.sh",
 )
-# paths.txt and accounts.txt look up what it names, so it comes before them.
-_NEEDS = Item("needs.txt", "needs | titled needs", "runs ldd on the services' programs, as nobody if root collects", 30)
 CAP_BYTES = 200 << 20
 ITEM_TIMEOUT_S = 10  # the limits of the items are written for this
 
@@ -56,7 +59,6 @@ class Window:
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
     login_s: int = 0  # the program may begin so long after `asked_s`
-    for_audit: bool = False  # also gather what each service uses
     is_open: bool = False  # it ends "now": on each node, when that has taken the cluster's status
 
 
@@ -66,10 +68,7 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
     node.  Files get checksums only with a `key`.
     """
-    phases: dict[str, tuple[Item, ...]] = {}
-    for name, rows in collected_items.PHASES.items():
-        phases |= {"audit": (_NEEDS,)} if window.for_audit and name == "needs" else {}
-        phases[name] = _chosen(rows, window.quick, only)
+    phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
     if window.wait_s:
         phases = {"wait": (waiting(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
@@ -80,11 +79,15 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 
-def for_paths(window: Window, paths: Collection[str], key: str) -> str:
-    """Return the program that looks at paths which other nodes have named."""
+def for_paths(window: Window, paths: Collection[str], key: str, need_tests: Collection[str] = ()) -> str:
+    """Return the program that looks at paths which other nodes have named, and runs the commands `need_tests`."""
     listed = shlex.quote("\n".join(paths))
-    row = collected_items.PATHS_OF_OTHERS
-    return assembled(window, {"paths": (row,)}, [f"paths_of_others={listed}", "phase paths"], key)
+    rows = [collected_items.PATHS_OF_OTHERS] if paths else []
+    if need_tests:
+        calls = "\n".join(["note_mounts", *need_tests, "echo end - tests"])
+        command = f"{{ {calls}; }} 2>/dev/null | as_need_lines"
+        rows.append(collected_items.ITEMS[collected_items.SERVICE_NEEDS]._replace(command=command))
+    return assembled(window, {"paths": tuple(rows)}, [f"paths_of_others={listed}", "phase paths"], key)
 
 
 def discovery() -> str:
@@ -131,7 +134,6 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
     parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
-    parts += [_text("audit.sh")] if "audit" in phases else []
     parts += [_text("fence_trial.sh")] if "trial" in phases else []
     number = 0
     for name, rows in phases.items():

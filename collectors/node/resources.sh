@@ -186,7 +186,6 @@ defaults() {
 # Prints the accounts that resources run under; not those with which they log in to a database or a fence device.
 account_names() {
     echo hacluster
-    [ ! -s "$work/needs.txt" ] || matching '^user\|^account' <"$work/needs.txt" | cut -f 3
     { resources; defaults; } | while read -r account_class account_key account_value; do
         case $account_class:$account_key in
         agent:systemd | agent:service) account_value=$(unit_needs "${account_value#- }" User); echo "${account_value#User=}" ;;

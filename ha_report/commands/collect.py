@@ -60,7 +60,7 @@ def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
     with collect.make_context("collect", quickly) as context:
         options = Options(**{name: context.params[name] for name in Options._fields})
     with _access(options) as access:
-        return _gather(options, replace(fresh_job(options, access), for_audit=True), access)
+        return _gather(options, fresh_job(options, access), access)
 
 
 def _collect(options: Options) -> None:

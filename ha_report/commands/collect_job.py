@@ -36,7 +36,6 @@ class Job:
     here: str | None
     wait_s: int = 0
     is_open: bool = False  # the window ends "now"
-    for_audit: bool = False
     hints: tuple[str, ...] = ()  # on further machines that can be gathered
 
     @property
@@ -58,7 +57,6 @@ class Job:
             item_timeout_s=self.options.item_timeout,
             login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, and one with patience
             is_open=self.is_open,
-            for_audit=self.for_audit,
         )
 
 

@@ -1,301 +1,192 @@
-"""What has gone stale among the files of a spare node, by comparison with the node on which the service runs."""
+"""Tests that the files, directories and code of a service exist on a spare, or can be made there."""
 
 import posixpath
+import shlex
 from collections.abc import Iterator
-from itertools import permutations
 
-from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.faults.paths import OF_ONE_NODE, full_disk, missing_path, unlike_file
-from ha_report.diagnosis.investigation.faults.rights import ANYBODY_RUNS, wrong_rights
-from ha_report.diagnosis.investigation.faults.settings import line_difference
-from ha_report.incident.config_differences import differing_lines
-from ha_report.incident.history.stays import stays_of
-from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, is_allowed, mount_of
-from ha_report.incident.nodes.node_paths import (
-    cluster_links,
-    cluster_mounts,
-    from_the_top,
-    has_fixed_content,
-    is_below,
-    is_log,
-    is_volatile,
-    status_of,
-    statuses_of,
-)
-from ha_report.incident.nodes.service_needs import account_names, certificates_of, has_same_settings, needs_of
-from ha_report.incident.phrases import date_and_clock
-from ha_report.incident.system_facts import PathStatus
-from ha_report.times import SECOND
+from ha_report.diagnosis.advice import install_package, repairs
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.spare_access import denied_creation, unmounted, unusable_path
+from ha_report.diagnosis.investigation.faults.spare_comparison import OBSERVED, SpareComparison
+from ha_report.files.needed_paths import is_system_library
+from ha_report.incident.nodes.need_tests import DIRECTORY, EXISTS, SOCKET
+from ha_report.incident.nodes.node_lookups import packages_of
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
+from ha_report.incident.system_facts import Need
 from ha_report.translation import Phrase
 
-_CERTAIN = ("program", "required")
-_KEYS, _CERTIFICATES = (".key", "key.pem"), (".crt", ".pem", ".cer", ".cert")
-_LEFT_OVER = (
-    "~",
-    ".bak",
-    ".orig",
-    ".old",
-    ".swp",
-    ".pyc",
-    ".rpmsave",
-    ".rpmnew",
-    ".dpkg-old",
-    ".dpkg-dist",
-    "__pycache__",
-)
-_SETTINGS = (".conf", ".cfg", ".cnf", ".ini", ".xml", ".yaml", ".yml")  # which need not be executable
-_OF_PACKAGES = ("/usr/bin", "/usr/sbin", "/usr/lib", "/usr/lib64", "/usr/share", "/bin", "/sbin", "/lib", "/lib64")
-_MOST_LINES = 3  # that are quoted of a file
-_START_US = 2 * SECOND  # a stay begins when the start has ended, and the times of files are in whole seconds
-_OF_OTHERS = 0o077
+_INPUT = ("program", "required", "code", "module")
+_OPTIONAL = ("mentions", "command", "usual")
+_OF_THE_SYSTEM = ("/run/lock", "/run/user", "/run/log", "/run/dbus", "/run/resource-agents", "/run/credentials")
+_PREPARATION_S = 3  # between an agent's mkdir and the start of its process
 
 
-def stale_files(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield the files of a service that the node lacks, has in another state, or cannot use."""
-    incident, node, home = inquiry.incident, inquiry.node, inquiry.peers[0]
-    certain = {need.thing for need in needs_of(incident, node, inquiry.resource, *_CERTAIN)}
-    paths = _paths_of(inquiry)
-    for path in paths:
-        own, good = status_of(incident, node, path), status_of(incident, home, path)
-        if good is not None and good.exists:
-            yield _missing(inquiry, good, is_certain=path in certain)
-        if own is not None and own.exists and own.kind == "file" and path.endswith(".lock"):
-            yield _left_lock(inquiry, own)
-        elif own is not None and good is not None and own.exists:
-            yield _other_content(inquiry, own, good, paths) if good.exists else _only_here(inquiry, own, good)
-            yield _on_other_storage(inquiry, own) if good.exists else None
-    for part in dict.fromkeys(part for path in paths for part in from_the_top(path)):
-        yield _other_rights(inquiry, part, is_run=part in certain)
-    yield from (
-        full_disk(inquiry, need.thing, Bearing.NEARBY) for need in needs_of(incident, node, inquiry.resource, "made")
-    )
-    yield from _libraries(inquiry)
-    yield from _expired(inquiry)
-    yield from _odd_pairs(inquiry)
-    yield from _without_acl(inquiry)
+def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
+    """Yield the paths that the spare lacks, or that the service cannot use there."""
+    for need in service.paths:
+        path = need.word(0)
+        if service.spare.is_provided(path):
+            continue
+        gap = service.spare.first_missing(path)
+        if fault := _beside_the_storage(service, need) or unmounted(service, path):
+            yield fault
+        elif gap:
+            yield _missing(service, need, gap)
+        else:
+            yield unusable_path(service, need) or _unknown_to_loader(service, need)
+        yield _lost_at_boot(service, need)
+    yield from (unmounted(service, need.word(0)) for need in service.at_home("remote"))
 
 
-def _paths_of(inquiry: Inquiry) -> list[str]:
-    """Return the paths that the service uses on either node, other than what the cluster or systemd provides."""
-    incident, nodes = inquiry.incident, (inquiry.peers[0], inquiry.node)
-    found = [need.thing for node in nodes for need in needs_of(incident, node, inquiry.resource, *_CERTAIN, "file")]
-    if not found:  # the bundle was not gathered for an audit
-        names = {inquiry.resource, (inquiry.trouble.agent_type or "").removesuffix(".service")}
-        names |= {f"{name}{ending}" for name in names for ending in (".service", ".service.d", ".conf")}
-        found = [path for path in statuses_of(incident, nodes[0]) if not names.isdisjoint(path.split("/"))]
-    found += [value for value in inquiry.trouble.named.values() if value.startswith("/") and has_fixed_content(value)]
-    made = [need.thing for node in nodes for need in needs_of(incident, node, inquiry.resource, "made")]
-    provided = (*cluster_mounts(incident), *cluster_links(incident), *made, "/dev", "/run/systemd")
-    folders = (posixpath.dirname(path) for path in found if is_log(path) or is_volatile(path))
-    paths = dict.fromkeys((*found, *(folder for folder in folders if folder.count("/") > 1)))
-    return [path for path in paths if not is_below(path, *provided) and not path.endswith(_LEFT_OVER)]
-
-
-def _missing(inquiry: Inquiry, good: PathStatus, *, is_certain: bool) -> Fault | None:
-    """Return a path that only the running service's node has, unless the service has made it there."""
-    path, own = good.path, status_of(inquiry.incident, inquiry.node, good.path)
-    if inquiry.peers[0] in path or (own is not None and own.exists):
+def _beside_the_storage(service: SpareComparison, need: Need) -> Fault | None:
+    """Return a path that leads to the cluster's storage only at home."""
+    path = need.word(0)
+    if not service.home.is_provided(path) or not service.spare.access(path):
         return None
-    if not (is_certain and not is_volatile(path)) and not has_fixed_content(path) and _is_made_at_start(inquiry, good):
+    words = {"path": path, "target": service.home.real_path(path), **service.nodes}
+    sentence = Phrase("{path} leads to the shared {target} on {peer}, but not on {node}.", **words)
+    step = Phrase("Create the same symbolic link on {node}.", **words)
+    return service.fault("no-path", path, sentence, [service.spare.source(path)], step)
+
+
+def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
+    """Return a path of which the part `gap` does not exist, unless the service does without it or makes it."""
+    path, at_home = need.word(0), service.home.access(gap)
+    if _is_made(service, gap) or _has_substitute(service, need):
         return None
-    # A name below a folder stands for what the service writes there.
-    is_for_output = good.kind == "directory" and (is_log(path) or is_volatile(path))
-    fault = missing_path(inquiry, f"{path}/log" if is_for_output else path, Bearing.PROVED)
-    if fault is None or not (is_certain and not is_volatile(path)):
+    if EXISTS not in at_home:
+        return _named_only_on_spare(service, need, gap)
+    if need.kind == "config":  # one of the files in a directory; what it sets is compared
+        is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
+        return _absent(service, need, gap) if is_main else None
+    if need.kind == "usual" and DIRECTORY not in at_home and all(row.word(0) != path for row in service.at_home("digest")):
+        return None  # it has only comments
+    if _is_input(service, need, gap):
+        return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
+    if DIRECTORY in at_home:
+        return _missing_directory(service, need, gap)
+    if fault := denied_creation(service, need):
         return fault
-    return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
+    is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in at_home)
+    return _absent(service, need, gap, is_certain=False) if is_data and _predates_start(service, gap) else None
 
 
-def _is_made_at_start(inquiry: Inquiry, good: PathStatus) -> bool:
-    if good.kind == "directory":  # root, and the agents, make the folders in /run that they need
-        is_unit = not (inquiry.trouble.agent or "").startswith(("ocf:", "lsb:"))
-        return is_volatile(good.path) and not (
-            is_unit and needs_of(inquiry.incident, inquiry.node, inquiry.resource, "user")
-        )
-    if is_volatile(good.path) or is_log(good.path):
+def _is_made(service: SpareComparison, path: str) -> bool:
+    return any(is_below(need.thing, path) for need in service.on_spare("made"))
+
+
+def _has_substitute(service: SpareComparison, need: Need) -> bool:
+    """Say whether the spare has a library elsewhere on the loader's path, or in another patch release."""
+    path = need.word(0)
+    found = service.spare.row("release", path) or service.spare.row("library", posixpath.basename(path))
+    return need.word(1) == OBSERVED and found is not None
+
+
+def _is_input(service: SpareComparison, need: Need, gap: str) -> bool:
+    """Say whether somebody has to provide a path, as the service does not write it."""
+    path, account = need.word(0), service.accounts[0]
+    if need.kind == "required" and DIRECTORY in service.home.access(path):
         return True
-    stays = stays_of(inquiry.incident, inquiry.resource)
-    return not stays or good.modified_us is None or good.modified_us >= stays[0].begin_us - _START_US
-
-
-def _only_here(inquiry: Inquiry, own: PathStatus, absent: PathStatus) -> Fault | None:
-    """Return a file that the service would read on this node only, such as a drop-in."""
-    is_read = (
-        has_fixed_content(own.path) and not is_below(own.path, *_OF_PACKAGES) and not own.path.endswith(OF_ONE_NODE)
-    )
-    if own.kind != "file" or inquiry.node in own.path or not is_read:
-        return None
-    words = {"path": own.path, "peer": inquiry.node, "node": inquiry.peers[0]}
-    differs = inquiry.difference(Phrase("{peer} has {path}; {node} does not.", **words), own.source, absent.source)
-    step = Phrase("Unless {peer} needs {path}, remove it there. Look at it first:", **words)
-    return inquiry.risk("other-content", own.path, differs, step, system.FILE.given(file=own.path))
-
-
-def _left_lock(inquiry: Inquiry, own: PathStatus) -> Fault:
-    words = {"path": own.path, "node": inquiry.node, "resource": inquiry.resource}
-    fact = inquiry.fact(
-        Phrase("{node} has the lock file {path}, although {resource} does not run there.", **words), own.source
-    )
-    step = Phrase("Unless {peer} needs {path}, remove it there. Look at it first:", peer=inquiry.node, **words)
-    return inquiry.risk("locked", own.path, fact, step, system.FILE.given(file=own.path))
-
-
-def _differs(inquiry: Inquiry, path: str) -> bool:
-    own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, inquiry.peers[0]))
-    if own is None or good is None:
+    if need.kind == "writes" or is_volatile(path) or is_log(path):
         return False
-    if own.checksum and good.checksum:
-        return own.checksum != good.checksum
-    return None not in (own.size, good.size) and own.size != good.size
+    if need.kind in _INPUT or is_below(path, "/etc"):
+        return True
+    if account == "root":
+        return has_fixed_content(path) and _predates_start(service, gap)
+    return "w" not in service.home.access(gap, account) and (not service.starts_as_root or _predates_start(service, gap))
 
 
-def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: list[str]) -> Fault | None:
-    path, peer = own.path, inquiry.peers[0]
-    is_of_package = is_below(path, *_OF_PACKAGES) and not is_below(path, "/usr/lib/ocf") and "/systemd/" not in path
-    is_run = any(need.thing == path for need in needs_of(inquiry.incident, peer, inquiry.resource, "program"))
-    is_own = not is_of_package or own.size == 0 or (is_run and own.checksum is not None)
-    if not has_fixed_content(path) or not is_own or not _differs(inquiry, path):
+def _predates_start(service: SpareComparison, path: str) -> bool:
+    """Say whether a path was there before the service started at home; in doubt it was."""
+    status, started_s = service.home.ownership(path), service.measured("started")
+    if status is None or not started_s:
+        return True
+    made_s = status.created_s if DIRECTORY in service.home.access(path) else status.modified_s
+    return made_s < started_s - (_PREPARATION_S if service.on_spare("makes") else 0)
+
+
+def _missing_directory(service: SpareComparison, need: Need, gap: str) -> Fault | None:
+    """Return a directory for the service's output."""
+    parent_access = service.spare.access(posixpath.dirname(gap), service.accounts[1])
+    if not service.starts_as_root and "w" not in parent_access:
+        return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
+    if service.home.row("at-boot", gap) and not service.on_spare("makes"):
+        return _absent(service, need, gap, is_certain=False)
+    is_stock = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
+    may_be_made = bool(service.on_spare("makes")) or not service.starts_as_root
+    is_named = any(is_below(row.word(0), gap) for row in service.on_spare("names", "mentions"))
+    if not _predates_start(service, gap) or not (is_named or is_log(gap)) or (is_volatile(gap) and (may_be_made or is_stock)):
         return None
-    if path.endswith(OF_ONE_NODE):  # each node may have its own pair, but not half of one
-        halves = _CERTIFICATES if path.endswith(_KEYS) else _KEYS
-        others = [other for other in paths if other.endswith(halves) and other != path]
-        if not others or any(_differs(inquiry, other) for other in others):
-            return None
-    lines = [row for row in differing_lines(inquiry.incident, inquiry.node, peer) if row.path == path][:_MOST_LINES]
-    if not lines and has_same_settings(inquiry.incident, path, inquiry.node, peer):
+    return _absent(service, need, gap, is_certain=need.kind in ("writes", "cwd") and not may_be_made)
+
+
+def _named_only_on_spare(service: SpareComparison, need: Need, gap: str) -> Fault | None:
+    """Return a path that only the spare's own configuration names, and that is no new file in a directory for output."""
+    path = need.word(0)
+    if path in service.named_at_home or need.kind in _OPTIONAL:
+        return denied_creation(service, need) if gap == path else None
+    if gap == path and need.kind not in _INPUT and not has_fixed_content(path):
+        return denied_creation(service, need)
+    file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
+    sentence = Phrase("On {node}, {file} names {path}, which does not exist.", file=file, path=path, **service.nodes)
+    step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=gap, **service.nodes)
+    return service.fault("no-path", gap, sentence, [need.source, service.spare.source(gap)], step)
+
+
+def _absent(service: SpareComparison, need: Need, gap: str, *, is_certain: bool = True) -> Fault:
+    words = {"path": gap, **service.nodes}
+    sentence = Phrase("{peer} has {path}; {node} does not.", **words)
+    fix = _provide(service, need, gap)
+    if link := service.spare.row("link", gap):
+        sentence = Phrase("On {node}, {path} is a link to {target}, which does not exist.", target=link.word(1), **words)
+        if need.kind != "code":
+            fix = (Phrase("Restore the target, or correct the link."),)
+    if not is_certain:
+        sentence = Phrase.joined((sentence, Phrase("That matters unless the service creates it or does without it.")))
+    sources = [service.spare.source(gap), need.source]
+    return service.fault("no-path", gap, sentence, sources, *fix, is_certain=is_certain)
+
+
+def _provide(service: SpareComparison, need: Need, gap: str) -> tuple[str, ...]:
+    path, status = need.word(0), service.home.ownership(gap)
+    if owner := service.home.row("package", path) or service.home.row("package", path.removeprefix("/usr")):
+        package = owner.word(1)
+        again = package in packages_of(service.incident, service.inquiry.node)
+        step = Phrase("Install {package} on {node}:", package=package, **service.nodes)
+        return step, *install_package(service.incident, package, again=again)
+    if status and is_below(gap, "/run"):
+        return (_create_at_boot(service, gap),)
+    if status and DIRECTORY in service.home.access(gap) and not has_fixed_content(path):
+        create = repairs.CREATE_DIRECTORY.given(path=gap, owner=status.owner, group=status.group, mode=status.mode)
+        return Phrase("Create it:") if is_log(gap) else Phrase("Create it, then add any data that belongs there:"), create
+    copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{gap}"))
+    return Phrase("Copy it from {peer}:", **service.nodes), copy
+
+
+def _create_at_boot(service: SpareComparison, path: str) -> str:
+    return Phrase("Have {node} create {path} at each boot, with RuntimeDirectory= or in /etc/tmpfiles.d.", path=path, **service.nodes)
+
+
+def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
+    """Return the service's own directory in /run, if somebody made it by hand."""
+    top = "/".join(need.word(0).split("/")[:3])
+    if not top.startswith("/run/") or top in _OF_THE_SYSTEM or service.starts_as_root or need.kind in _OPTIONAL:
         return None
-    fault = unlike_file(inquiry, peer, own, good)
-    if path.endswith(_KEYS):  # a comparison would print both
-        return fault._replace(fix=(_own_key(inquiry),))
-    if parts := [line_difference(inquiry, peer, row) for row in lines]:
-        sentences, proof = (part.sentence for part in parts), (line for part in parts for line in part.proof)
-        return fault._replace(parts=(parts[0]._replace(sentence=Phrase.joined(sentences), proof=tuple(proof)),))
-    return fault
-
-
-def _own_key(inquiry: Inquiry) -> Phrase:
-    return Phrase("Install a certificate together with its own key on {node}.", node=inquiry.node)
-
-
-def _other_rights(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
-    """Return an owner or mode with which the service may do less than where it runs."""
-    own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, inquiry.peers[0]))
-    if own is None or good is None or own.mode is None or good.mode is None:
+    status = service.spare.ownership(top)
+    if status is None or status.owner != service.accounts[1] or DIRECTORY not in service.spare.access(top):
         return None
-    if (own.owner, own.group, own.mode) == (good.owner, good.group, good.mode):
+    if service.spare.row("at-boot", top) or _is_made(service, top) or service.on_spare("makes"):
         return None
-    is_dead = (
-        own.kind == "file" and not path.endswith(_SETTINGS) and good.mode & ANYBODY_RUNS and not own.mode & ANYBODY_RUNS
-    )
-    is_exposed = not good.mode & _OF_OTHERS and own.mode & _OF_OTHERS  # databases refuse such keys and folders
-    if not (is_dead or is_exposed or _has_fewer_rights(inquiry, own, good)):
+    sentence = Phrase("After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes)
+    return service.fault("no-path", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False)
+
+
+def _unknown_to_loader(service: SpareComparison, need: Need) -> Fault | None:
+    path = need.word(0)
+    name = posixpath.basename(path)
+    cached = service.home.row("library", name) if need.kind == "code" and not is_system_library(path) else None
+    if cached is None or service.spare.row("library", name):
         return None
-    fault = wrong_rights(inquiry, path, Bearing.NEARBY)
-    return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if fault and fault.thing == path and is_dead and is_run else fault
-
-
-def _has_fewer_rights(inquiry: Inquiry, own: PathStatus, good: PathStatus) -> bool:
-    defaults = defaults_of(inquiry.incident, inquiry.trouble)
-    names = account_names(inquiry.incident, inquiry.trouble, inquiry.peers[0], defaults)
-    accounts = [
-        account for name in names if (account := account_of(inquiry.incident, inquiry.node, name)) and account.uid
-    ]
-    if accounts:
-        return any(
-            is_allowed(account, good, bit) and not is_allowed(account, own, bit)
-            for account in accounts
-            for bit in ((READ, WRITE) if own.path.endswith(_SETTINGS) else (READ, WRITE, ENTER))
-        )
-    has_other_owner = good.owner not in ("root", own.owner) or good.group not in ("root", own.group)
-    return has_other_owner or bool((good.mode or 0) & ~(own.mode or 0) & 0o707)
-
-
-def _on_other_storage(inquiry: Inquiry, own: PathStatus) -> Fault | None:
-    """Return that a path lies on a file system that is full, not mounted, or mounted so that it cannot be used."""
-    is_written = (own.kind == "directory" and not is_below(own.path, "/etc", *_OF_PACKAGES)) or is_log(own.path)
-    if is_written and (fault := full_disk(inquiry, own.path, Bearing.NEARBY)):
-        return fault
-    here, there = (mount_of(inquiry.incident, node, own.path) for node in (inquiry.node, inquiry.peers[0]))
-    if here is None or there is None:
-        return None
-    words = {"node": inquiry.node, "peer": inquiry.peers[0], "mount": here.directory}
-    harmful = {"ro"} if is_written else {"noexec"} if (own.mode or 0) & ANYBODY_RUNS and own.kind == "file" else set()
-    is_own_mount = there.directory.count("/") > 1 and not is_volatile(there.directory)
-    if is_own_mount and len(there.directory) > len(here.directory):
-        words["mount"] = there.directory
-        sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
-    elif options := harmful & {*here.options} - {*there.options}:
-        sentence = Phrase(
-            "{mount} is mounted with the option {option} on {node}, but not on {peer}.", option=min(options), **words
-        )
-    else:
-        return None
-    step = Phrase("Mount {mount} on {node} as on {peer}. This shows what is mounted:", **words)
-    differs = inquiry.difference(sentence, here.source, there.source)
-    return inquiry.risk("other-mount", words["mount"], differs, step, system.MOUNTS)
-
-
-def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the libraries that the loader finds only on the other node; one that both lack is found by other means."""
-    incident, home = inquiry.incident, inquiry.peers[0]
-    known = {need.thing for need in needs_of(incident, home, inquiry.resource, "no-library")}
-    for need in needs_of(incident, inquiry.node, inquiry.resource, "no-library"):
-        if need.thing not in known:
-            words = {"library": need.thing, "node": inquiry.node, "peer": home, "resource": inquiry.resource}
-            fact = inquiry.fact(
-                Phrase(
-                    "A program of {resource} needs the library {library}, which the loader does not find on {node}.",
-                    **words,
-                ),
-                need.source,
-            )
-            step = Phrase("Install {library} on {node} as on {peer}. If it is there already, run ldconfig.", **words)
-            yield inquiry.risk("no-library", need.thing, fact, step)
-
-
-def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the certificates that belong to a key file where the service runs, but not on the node."""
-    own, good = (
-        {
-            need.thing.partition(" ")[2]: need
-            for need in needs_of(inquiry.incident, node, inquiry.resource, "key", "certified")
-        }
-        for node in (inquiry.node, inquiry.peers[0])
-    )
-    for certificate, key in permutations([path for path in good if path in own], 2):
-        fits, fitted = (rows[certificate].thing.split()[0] == rows[key].thing.split()[0] for rows in (own, good))
-        if fitted and not fits and (good[certificate].kind, good[key].kind) == ("certified", "key"):
-            words = {"path": certificate, "key": key, "node": inquiry.node}
-            sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
-            fact = inquiry.fact(sentence, own[certificate].source, own[key].source)
-            yield inquiry.risk("other-content", f"{certificate} pair", fact, _own_key(inquiry))
-
-
-def _without_acl(inquiry: Inquiry) -> Iterator[Fault]:
-    incident, node, home = inquiry.incident, inquiry.node, inquiry.peers[0]
-    have = {need.thing for need in needs_of(incident, node, inquiry.resource, "acl")}
-    for need in needs_of(incident, home, inquiry.resource, "acl"):
-        own, good = (status_of(incident, each, need.thing) for each in (node, home))
-        if (
-            own
-            and good
-            and own.exists
-            and need.thing not in have
-            and (own.owner, own.group) == (good.owner, good.group)
-        ):
-            words = {"path": need.thing, "node": node, "peer": home}
-            differs = Phrase("{path} has an access control list on {peer}, but not on {node}.", **words)
-            step = Phrase("Give {path} on {node} the entries that getfacl shows on {peer}.", **words)
-            yield inquiry.risk("other-setting", need.thing, inquiry.difference(differs, need.source), step)
-
-
-def _expired(inquiry: Inquiry) -> Iterator[Fault]:
-    for path, end_us, source in certificates_of(inquiry.incident, inquiry.node, inquiry.resource):
-        if end_us < (inquiry.incident.window_us[1] or 0):
-            words = {"path": path, "node": inquiry.node, "time": date_and_clock(end_us)}
-            fact = inquiry.fact(Phrase("The certificate {path} on {node} expired at {time}.", **words), source)
-            step = Phrase("Renew {path}, and copy it with its key to all nodes.", **words)
-            yield inquiry.risk("expired", f"{path} expired", fact, step)
+    sentence = Phrase("{path} is in the loader's cache on {peer}, but not on {node}.", path=path, **service.nodes)
+    step = Phrase("Compare /etc/ld.so.conf.d, and run ldconfig on {node}.", **service.nodes)
+    return service.fault("no-library", path, sentence, [cached.source], step)

@@ -1,0 +1,73 @@
+"""Turns the needs that the nodes have recorded into calls of need_tests.sh.
+
+Every node tests all of them, so a need counts as unmet only if the node that runs the service passes the same test.  The
+words come from other nodes, and only plain ones become part of a program.
+"""
+
+import posixpath
+import shlex
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+
+from ha_report.files.needed_paths import PATH_KINDS, is_system_library, with_parents
+from ha_report.files.safe_regex import when_used
+
+_ROW = when_used(r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])")
+_VERSIONED = when_used(r"\d\.\d+\.(?:so|jar)$")
+_MOST_BYTES = 4 << 20  # that are read of one node's needs
+_MOST_PATHS, _MOST_NAMES = 5000, 60
+
+RecordedNeeds = dict[str, dict[str, set[str]]]  # the first word of each row, by resource and kind
+
+
+def recorded_needs(blocks: Iterable[bytes]) -> RecordedNeeds:
+    """Return the rows of a node's needs.txt."""
+    text = b""
+    for block in blocks:
+        text += block
+        if len(text) > _MOST_BYTES:
+            break
+    needs: RecordedNeeds = defaultdict(lambda: defaultdict(set))
+    for kind, resource, word in _ROW.findall(text.decode(errors="replace")):
+        if resource != "-":
+            needs[resource][kind].add(word)
+    return needs
+
+
+def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
+    """Return the commands with which a node tests the needs of all nodes."""
+    services = [service for recorded in needs.values() for service in recorded.values()]
+    paths, code = _paths(services), _words(services, "code")
+    hosts = [host for host in _words(services, "host", "binds") if host[0].isalpha()]
+    arguments = {
+        "test_paths": paths,
+        "test_libraries": [posixpath.basename(path) for path in code[:_MOST_PATHS]],
+        "test_releases": [path for path in paths if _VERSIONED.search(path)],
+        "test_boot": [path for path in paths if path.startswith("/run/")],
+        "test_hosts": hosts[:_MOST_NAMES],
+    }
+    calls = [shlex.join([function, *words]) for function, words in arguments.items() if words]
+    return [*calls, *_account_calls(node, needs)]
+
+
+def _account_calls(node: str, needs: Mapping[str, RecordedNeeds]) -> Iterator[str]:
+    resources: dict[str, set[str]] = defaultdict(set)
+    for recorded in needs.values():
+        for resource, service in recorded.items():
+            for account in _words([service], "user", "account"):
+                resources[account].add(resource)
+    resources.pop("root", None)
+    for account, names in sorted(resources.items())[:_MOST_NAMES]:
+        groups = _words([needs[node].get(name, {}) for name in names], "group")
+        paths = _paths([recorded.get(name, {}) for recorded in needs.values() for name in names])
+        tested = (path for path in paths if not is_system_library(path))
+        yield shlex.join(["test_account", account, " ".join(groups), *tested])
+
+
+def _words(services: Iterable[Mapping[str, set[str]]], *kinds: str) -> list[str]:
+    return sorted({word for service in services for kind in kinds for word in service.get(kind, ())})
+
+
+def _paths(services: Iterable[Mapping[str, set[str]]]) -> list[str]:
+    named = (word for word in _words(services, *PATH_KINDS) if word.startswith("/"))
+    return sorted({part for path in named for part in with_parents(path)})[:_MOST_PATHS]

@@ -1,0 +1,203 @@
+#!/bin/sh
+# Follows the paths that a service names, and reads its configurations and scripts for further needs.  A part of the
+# program that runs on a cluster node; see needs.sh.  It uses needs_in_text.sh and rights.sh.
+#
+# Sources: getent(1), openssl-x509(1), openssl-pkey(1), ld.so(8); where Python and Perl look for modules.
+
+# shellcheck disable=SC2016,SC2030,SC2031  # programs for awk and another shell; subshells that note nothing as left out
+
+: "${work=}" "${need_rows=}" "${needs_in_text=}" "${checksum_key=}" "${nodes=}" "${own_id=}" "${switcher=}"
+
+# Works on the rows in capitals that are new, until they lead to no further file.
+needs_in_files() {
+    for _ in 1 2 3 4 5 6; do
+        awk '$1 == "DONE" { total = 0 }
+            $1 ~ /^(PATH|IMPORT|RUNS|TEXT|COMMAND)$/ && !seen[$0]++ && ++count[$2] <= 1500 { new[++total] = $0 }
+            $1 == "HOME" && !seen[$0]++ { homes[$2] = homes[$2] " " $3 }
+            END { for (i = 1; i <= total; i++) { $0 = new[i]; print $0 ($1 == "IMPORT" ? homes[$2] : "") } }' "$need_rows" >"$work/need-scan/new"
+        [ -s "$work/need-scan/new" ] || break
+        found_needs <"$work/need-scan/new" >>"$need_rows"
+        add_need_rows scan_new_files
+    done
+}
+
+found_needs() {
+    while read -r found_step found_id found_kind found_thing found_origin found_homes; do
+        case $found_step in
+        PATH) [ -n "$found_homes" ] || found_pattern ;;
+        IMPORT) found_module ;;
+        RUNS) found_command ;;
+        esac
+    done
+}
+
+found_pattern() {
+    case $found_thing in
+    *[!A-Za-z0-9._@+~/*-]* | *'*'*/* | */../* | /proc/* | /sys/* | /dev/* | /run/systemd/* | /usr/lib/ocf/lib/*) return ;;
+    /etc/passwd | /etc/group | /etc/*shadow | /etc/hosts | /etc/hostname | /etc/machine-id | /etc/*tab | /etc/resolv.conf) return ;;
+    /?*) ;;
+    *) return ;;
+    esac
+    if is_remote "$found_thing"; then echo "remote $found_id $found_thing $found_origin"; return; fi
+    case $found_thing in
+    *'*'*) [ "$found_kind" = mentions ] || for found_file in $found_thing; do found_path config "$found_file"; done ;;
+    *) found_path "$found_kind" "${found_thing%/}" ;;
+    esac
+}
+
+# Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may be no path.
+found_path() {
+    case $2 in *[!A-Za-z0-9._@+~/-]*) return ;; esac
+    [ -e "$2" ] || case $1:$2 in
+        usual:* | config:* | existing:*) return ;;
+        program:* | required:* | *:/etc/* | *:/var/* | *:/run/* | *:/opt/* | *:/srv/* | *:/usr/* | *:/home/* | *:/mnt/*) ;;
+        *) return ;;
+        esac
+    case $1:$2 in
+    code:*.so.*) set -- code "$2" "$2"; while by_soname "$2" "$3"; do set -- code "$soname" "${3%.*}"; done ;;
+    existing:*) set -- names "$2" ;;
+    esac
+    echo "$1 $found_id $2 $found_origin"
+    if [ -d "$2" ]; then found_folder "$1" "$2"; elif [ -f "$2" ]; then found_regular_file "$1" "$2"; fi
+}
+
+# Sets soname: $2 without its last number, if that is a name of the library $1.  Such a name outlasts a patch release.
+# shellcheck disable=SC3013  # dash, bash and busybox have -ef
+by_soname() {
+    case $2 in *.so.*.*) soname=$1 ;; *) return 1 ;; esac
+    [ ! "${2%.*}" -ef "$1" ] || soname=${2%.*}
+}
+
+found_folder() {
+    for found_entry in "$2"/postmaster.pid "$2/${2##*/}.pid"; do [ ! -f "$found_entry" ] || echo "PIDFILE $found_id $found_entry"; done
+    case $1:$2 in
+    required:* | cwd:*) echo "HOME $found_id $2" ;;
+    usual:* | names:/etc/*/* | names:*.d)
+        for found_entry in "$2"/*.conf "$2"/*.cfg "$2"/*.cnf "$2"/*.cf "$2"/*.ini "$2"/*.y*ml "$2"/*.toml "$2"/*.xml "$2"/*.json \
+            "$2"/conf/*.conf "$2"/*/*/postgresql.conf; do
+            [ ! -f "$found_entry" ] || found_path config "$found_entry"
+        done ;;
+    names:*) found_path config "$2/postgresql.conf"; echo "HOME $found_id $2" ;;
+    esac
+}
+
+found_regular_file() {
+    case $2 in /?*/bin/*) [ ! -f "${2%/bin/*}/pyvenv.cfg" ] || found_environment "${2%/bin/*}" ;; esac
+    case $1:$2 in
+    *.pid | */pid) echo "PIDFILE $found_id $2" ;;
+    code:* | writes:* | */ca-certificates.crt | */ca-bundle* | *mime.types | */magic | *.so | *.log | *.html | *.lock) ;;
+    *.key | *.pem | *.crt | *.cer | *.cert) echo "TLS $found_id $2" ;;
+    program:* | *.py | *.pl | *.sh | *:/opt/*bin/* | *:/usr/local/*bin/*) echo "READ $found_id $2 script" ;;
+    *:/etc/init.d/* | *:/etc/rc.d/*) ;;
+    required:* | config:* | *:*/etc/* | *.conf | *.cfg | *.cnf | *.ini | *.y*ml | *.toml | *.env | *.properties | *:/opt/*.json)
+        echo "READ $found_id $2 settings" ;;
+    esac
+}
+
+# Prints the packages of the virtual environment $1.
+found_environment() {
+    for found_site in "$1"/lib/python*/site-packages; do
+        echo "HOME $found_id $found_site"
+        for found_entry in "$found_site"/*.dist-info; do
+            [ ! -d "$found_entry" ] || echo "distribution $found_id ${found_entry##*/} $1"
+        done
+    done
+}
+
+# Looks for a module without running the service's interpreter.  Those of the standard library come with that.
+# shellcheck disable=SC2086  # lists of folders
+found_module() {
+    case $found_kind in
+    perl) set -- /usr/local/share/perl* /usr/local/share/perl/* /usr/share/perl5 /usr/*/perl5/vendor_perl /usr/lib/*-gnu/perl5/* ;;
+    *) set -- /usr/local/lib*/python3*/*-packages /usr/lib*/python3*/*-packages ;;
+    esac
+    for found_site in "${found_origin%/*}" $found_homes "$@"; do
+        for found_file in "$found_site/$found_thing/__init__.py" "$found_site/$found_thing.py" "$found_site/$found_thing.pm"; do
+            [ -f "$found_file" ] || continue
+            echo "module $found_id $found_file $found_origin $found_thing"
+            case $found_file in /usr/share/* | /usr/lib*) ;; *) echo "READ $found_id $found_file script" ;; esac
+            return
+        done
+    done
+}
+
+found_command() {
+    for found_site in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do
+        [ -f "$found_site/$found_thing" ] || continue
+        echo "command $found_id $found_site/$found_thing $found_origin $found_thing"
+        return
+    done
+}
+
+# Prints the needs in the texts and files that are new.  The key goes through a pipe, as arguments are public.
+scan_new_files() {
+    scan_files=$(awk '$1 == "DONE" { new = "" } $1 == "READ" && !seen[$2, $3]++ && ++count[$2] <= 100 { new = new " " $3 }
+        END { $0 = new; for (i = 1; i <= NF; i++) if (!listed[$i]++ && $i !~ /[*?[]/) print $i }')
+    echo DONE
+    {
+        printf 'KEY %s\n' "$checksum_key"
+        # shellcheck disable=SC2086  # a list of paths
+        [ -z "$scan_files" ] || lines_of_files $scan_files
+    } | awk -v folder="$work/need-scan" -v nodes="$nodes ${this_node-}" "$needs_in_text" "$need_rows" -
+}
+
+# Prints "PATH:LINE" for the lines of text files that are no comments.  nobody reads all public files in one go.
+lines_of_files() (
+    lines_wanted='^#!\|^[[:space:]]*[^#;[:space:]]' work='' account=''
+    # shellcheck disable=SC2034  # for as_account
+    [ "$own_id" != 0 ] || account=65534 account_groups=65534
+    lines_closed=$(as_account /bin/sh -c 'for file; do [ -r "$file" ] || echo "$file"; done
+        grep -D skip -H -I -m 2000 -e "$0" -- "$@" >&4; true' "$lines_wanted" "$@") || lines_closed=$*
+    for lines_file in $lines_closed; do
+        read_file "$lines_file" grep -H -I -m 2000 --label="$lines_file" -e "$lines_wanted"
+    done
+) 4>&1
+
+# Prints the keyed checksums of the normalised texts, which `needs_in_text` has put into the private folder.
+file_digests() {
+    [ -n "$checksum_key" ] || return 0
+    printf 'name %s' "$checksum_key" | (cd "$work/need-scan" && sha256sum - text.*) | awk 'NR == FNR { sum[$2] = substr($1, 1, 10); next }
+        function of(form) { return ($4 form) in sum ? sum[$4 form] : "-" }
+        $1 == "SUM" { print "digest", $2, $3, substr(sum["-"], 1, 6), of(".plain"), of(".neutral"), of(".private") }' - "$need_rows"
+}
+
+# Prints the host names that resolve.  Any other word might be a secret, so only its file is named.
+resolved_hosts() {
+    awk '$1 == "NAME" && !seen[$0]++ && ++count <= 40' | {
+        while read -r _ named_resource named_use named_host named_origin; do
+            if timeout 2 getent ahosts "${named_host%:*}" >/dev/null; then echo "$named_use $named_resource $named_host $named_origin"
+            else echo "unresolved $named_resource $named_origin"
+            fi &
+        done
+        wait
+    }
+}
+
+# Prints when each certificate ends, and a checksum of the public key in each certificate and key file.
+certificates_and_keys() {
+    awk '$1 == "TLS" && !seen[$0]++ && ++count <= 40' | while read -r _ tls_resource tls_path; do
+        case $tls_path in *.key | *key.pem) public_half_of_key ;; *) end_of_certificate ;; esac </dev/null
+    done
+}
+
+end_of_certificate() {
+    tls_text=$(work='' read_file "$tls_path" openssl x509 -noout -enddate -pubkey) || return 0
+    tls_end=${tls_text#*notAfter=} tls_text=${tls_text#*BEGIN}
+    echo "certificate $tls_resource $(date -d "${tls_end%%GMT*}GMT" +%s) $tls_path"
+    print_public_key certified
+}
+
+# A key that openssl does not know is a secret that the nodes share.
+public_half_of_key() {
+    if work='' read_file "$tls_path" grep -q -e '-----BEGIN'; then
+        tls_text=$(work='' read_file "$tls_path" openssl pkey -pubout -passin pass:) && tls_text=${tls_text#*BEGIN} && print_public_key key
+    elif [ $? = 1 ] && [ -n "$checksum_key" ] && work='' read_file "$tls_path" true; then
+        tls_text=$({ printf '%s\n' "$checksum_key"; work='' read_file "$tls_path" head -c 65536; } | sha256sum)
+        printf 'digest %s %s %.6s - - %.10s\n' "$tls_resource" "$tls_path" "$(printf 'name %s' "$checksum_key" | sha256sum)" "$tls_text"
+    fi
+}
+
+print_public_key() {
+    tls_text=$(printf %s "${tls_text%%-----END*}" | cksum)
+    echo "$1 $tls_resource ${tls_text%% *} $tls_path"
+}

@@ -1,0 +1,82 @@
+"""What the tests of needs did not cover, and the differences between nodes that touch no need."""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.checks.cluster import services
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
+from ha_report.diagnosis.investigation.faults.spare import spare_faults
+from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
+from ha_report.diagnosis.investigation.faults.spare_contents import other_releases
+from ha_report.diagnosis.investigation.faults.start import inquiry_into, runs_elsewhere
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.need_tests import are_needs_tested
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import needs_of
+
+# The agents that needs.sh passes over, as they run no service.
+_WITHOUT_NEEDS = when_used(r"ocf:(?:pacemaker:|linbit:|heartbeat:(?:IP|LVM|Filesystem|Dummy|Delay|Stateful|Route|symlink))|lsb:/|(?!ocf|lsb|systemd|service)")
+# The tests of ports, addresses and free space read these.
+_SUPPORTING_FILES = {"sockets.txt", "ip_addr.txt", "disks.txt"}
+
+
+def records_needs(incident: Incident) -> bool:
+    """Say whether the collector of these files tried to record needs."""
+    return any(system_of(incident, node).needs for node in known_nodes(incident))
+
+
+@per_incident
+def _takeovers(incident: Incident) -> list[Inquiry]:
+    """Return each running service with each of its spares."""
+    with_needs = (row for row in services(incident) if not _WITHOUT_NEEDS.match(row.configured.agent or ""))
+    inquiries = (inquiry_into(incident, row.configured.id, node) for row in with_needs for node in row.spares)
+    return [inquiry for inquiry in inquiries if inquiry and runs_elsewhere(inquiry)]
+
+
+@per_incident
+def untested_takeovers(incident: Incident) -> frozenset[tuple[str, str]]:
+    """Return each resource and spare for which a test is missing."""
+    return frozenset((row.resource, row.node) for row in _takeovers(incident) if not _is_covered(row))
+
+
+def _is_covered(inquiry: Inquiry) -> bool:
+    incident, nodes = inquiry.incident, (inquiry.peers[0], inquiry.node)
+    return are_needs_tested(incident, inquiry.resource, *nodes) and all(
+        _has_supporting_files(incident, node) and not needs_of(incident, node, inquiry.resource, "cut") for node in nodes
+    )
+
+
+@per_incident
+def _has_supporting_files(incident: Incident, node: str) -> bool:
+    inputs = grouped(incident.inputs, lambda file: "/".join(file.path.split("/")[-2:]))
+    files = [file for name in _SUPPORTING_FILES for file in inputs.get(f"{node}/{name}", [])[-1:]]
+    return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
+
+
+def without_processes(incident: Incident) -> list[str]:
+    """Return the tested resources of which no process was found, so that only their declared needs are known."""
+    tested = (row for row in _takeovers(incident) if _is_covered(row))
+    return sorted({row.resource for row in tested if not needs_of(incident, row.peers[0], row.resource, "process")})
+
+
+def differences_of(incident: Incident) -> tuple[str, ...]:
+    """Return the files, packages and kernel settings that differ between a service's node and a spare, and are no problem."""
+    takeovers = [row for row in _takeovers(incident) if _is_covered(row)]
+    faulty = {fault.thing for row in takeovers for fault in spare_faults(incident, row.resource, row.node)}
+    names = {name for row in takeovers for name in _differing(SpareComparison(row))}
+    return tuple(sorted(names - faulty))
+
+
+def _differing(service: SpareComparison) -> Iterator[str]:
+    yield from filter(service.has_other_settings, service.digests)
+    for rows, other in ((service.at_home("digest"), service.on_spare("digest")), (service.on_spare("digest"), service.at_home("digest"))):
+        paths = {row.word(0) for row in rows} - {row.word(0) for row in other}
+        for path in paths:
+            is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
+            if not (is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())):
+                yield path
+    yield from (name for name, *_ in other_releases(service))
+    own, good = ({row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values())
+    yield from (name for name, value in own.items() if good.get(name, value) != value)

@@ -1,0 +1,102 @@
+"""Differences in the content of a spare's files that touch a need: secrets, certificates, scripts and releases."""
+
+import re
+from collections.abc import Iterator
+from itertools import product
+
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_lookups import packages_of
+from ha_report.incident.nodes.service_needs import certificates_of
+from ha_report.incident.phrases import date_and_clock
+from ha_report.translation import Phrase
+
+_PRIVATE = 4  # the place of the secrets' checksum in a digest
+
+
+def content_faults(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the faults; no step shows the content of a file."""
+    for find in (_other_secrets, _odd_pairs, _expired, _carriage_returns, _modules_not_loaded, _older_releases):
+        yield from find(service)
+
+
+def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
+    for path, (good, own) in service.digests.items():
+        if good.word(_PRIVATE) != own.word(_PRIVATE):
+            words = {"path": path, **service.nodes}
+            sentence = Phrase("A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words)
+            step = Phrase("Give {node} the one that {peer} uses.", **words)
+            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+
+
+def _odd_pairs(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the certificates that belong to a key file at home, but not on the spare."""
+    own = {need.word(1): need for need in service.on_spare("key", "certified")}
+    for pair in product(service.at_home("certified"), service.at_home("key")):
+        certificate, key = (own.get(need.word(1)) for need in pair)
+        if certificate and key and pair[0].word(0) == pair[1].word(0) and certificate.word(0) != key.word(0):
+            words = {"path": certificate.word(1), "key": key.word(1), **service.nodes}
+            sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
+            step = Phrase("Install a certificate together with its own key on {node}.", **words)
+            yield service.fault("other-content", key.word(1), sentence, [certificate.source, key.source], step)
+
+
+def _expired(service: SpareComparison) -> Iterator[Fault]:
+    for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
+        if end_us < (service.incident.window_us[1] or 0):
+            words = {"path": path, "time": date_and_clock(end_us), **service.nodes}
+            sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
+            step = Phrase("Renew {path}, and copy it with its key to all nodes.", **words)
+            yield service.fault("expired", path, sentence, [source], step, is_certain=False)
+
+
+def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
+    programs = {need.word(0) for need in service.on_spare("program")} - {need.thing for need in service.at_home("crlf")}
+    for need in service.on_spare("crlf"):
+        if need.thing in programs:
+            sentence = Phrase("On {node}, {path} has CRLF line endings, so its interpreter is not found.", path=need.thing, **service.nodes)
+            yield service.fault("other-content", need.thing, sentence, [need.source], Phrase("Remove the carriage returns."))
+
+
+def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
+    loaded = {need.word(0) for need in service.at_home("code")} - {need.word(0) for need in service.on_spare("names")}
+    for need in service.at_home("names"):
+        if need.word(0) in loaded and need.word(0).endswith(".so") and service.has_own_version(need.word(1)):
+            words = {"module": need.word(0).rpartition("/")[2], "path": need.word(1), **service.nodes}
+            sentence = Phrase("Only {peer} loads {module}, by {path}. That matters if a setting on {node} uses it.", **words)
+            step = Phrase("Enable the module on {node}.", **words)
+            yield service.fault("no-library", need.word(0), sentence, [need.source], step, is_certain=False)
+
+
+def other_releases(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
+    """Yield the packages of the service's code whose versions differ: name, the spare's version, the home's, and its line."""
+    own, good = (packages_of(service.incident, node) for node in service.nodes.values())
+    paths = (need.word(0) for need in service.at_home("program", "module", "code"))
+    for name in dict.fromkeys(row.word(1) for path in paths if (row := service.home.row("package", path))):
+        if name in own and name in good and own[name].value != good[name].value:
+            yield name, own[name].value, good[name].value, own[name].source
+    versions = dict(_distribution(need.word(0)) for need in service.at_home("distribution"))
+    for need in service.on_spare("distribution"):
+        name, version = _distribution(need.word(0))
+        if versions.get(name, version) != version and name not in ("pip", "setuptools", "wheel"):
+            yield name, version, versions[name], need.source
+
+
+def _distribution(directory: str) -> tuple[str, str]:
+    name, _, version = directory.removesuffix(".dist-info").partition("-")
+    return name, version
+
+
+def _older_releases(service: SpareComparison) -> Iterator[Fault]:
+    for name, own, good, source in other_releases(service):
+        if _feature_release(own) < _feature_release(good):
+            words = {"package": name, "own": own, "good": good, **service.nodes}
+            sentence = Phrase("{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.", **words)
+            step = Phrase("Upgrade {package} on {node}.", **words)
+            yield service.fault("no-package", name, sentence, [source], step, is_certain=False)
+
+
+def _feature_release(version: str) -> list[int]:
+    """Return the major and minor number of a version."""
+    return [int(number) for number in re.findall(r"\d{1,9}", version.rpartition(":")[2].partition("-")[0])[:2]]

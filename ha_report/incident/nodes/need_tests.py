@@ -1,0 +1,92 @@
+"""The results of the tests in needs.txt: what each account may do with a path on a node, and where links lead."""
+
+from typing import NamedTuple
+
+from ha_report.files.needed_paths import PATH_KINDS, with_parents
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.incident.system_facts import Need
+
+EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"
+
+
+class Ownership(NamedTuple):
+    """The owner, mode and times of a tested path."""
+
+    owner: str
+    group: str
+    mode: str  # in octal
+    modified_s: int
+    created_s: int  # 0: the file system does not tell
+    source: Source
+
+    @property
+    def rights(self) -> str:
+        """Owner, group and mode, such as "root:adm 640"."""
+        return f"{self.owner}:{self.group} {self.mode}"
+
+
+class NeedTests:
+    """The results of one node."""
+
+    def __init__(self, incident: Incident, node: str) -> None:
+        rows = [row for row in system_of(incident, node).needs if row.resource == "-"]
+        self._rows = {(row.kind, row.word(0)): row for row in rows}
+        self._access = {(row.word(0), row.word(1)): row for row in rows if row.kind == "access"}
+        self._provided = (*cluster_mounts(incident), *cluster_links(incident))
+
+    def row(self, kind: str, subject: str) -> Need | None:
+        """Return the result of a kind on a path or name."""
+        return self._rows.get((kind, subject))
+
+    def access(self, path: str, account: str = "root") -> str:
+        """Return the letters of the tests of test(1) that passed: "-" if none did, and "" if the path was not tested."""
+        row = self._access.get((path, account))
+        return row.word(2) if row else ""
+
+    def source(self, path: str, account: str = "root") -> Source | None:
+        """Return the line with the result of `access`."""
+        row = self._access.get((path, account))
+        return row.source if row else None
+
+    def first_missing(self, path: str) -> str | None:
+        """Return the first part of a path that does not exist."""
+        return next((part for part in with_parents(path) if self.access(part) == "-"), None)
+
+    def ownership(self, path: str) -> Ownership | None:
+        """Return who owns a path."""
+        row = self.row("status", path)
+        return Ownership(row.word(1), row.word(2), row.word(3), row.number(4), row.number(5), row.source) if row else None
+
+    def real_path(self, path: str) -> str:
+        """Return a path with its symbolic links resolved."""
+        for part in reversed(with_parents(path)):
+            if link := self.row("link", part):
+                return link.word(1) + path.removeprefix(part)
+        return path
+
+    def is_provided(self, path: str) -> bool:
+        """Say whether the cluster brings a path along: on a file system that it mounts, or as a link that it makes."""
+        return is_below(path, *self._provided) or is_below(self.real_path(path), *self._provided)
+
+
+@per_incident
+def need_tests_on(incident: Incident, node: str) -> NeedTests:
+    """Return the results of a node."""
+    return NeedTests(incident, node)
+
+
+@per_incident
+def are_needs_tested(incident: Incident, resource: str, home: str, spare: str) -> bool:
+    """Say whether both nodes have recorded the needs of a resource, and tested all that `home` has recorded."""
+    paths = [need.word(0) for need in needs_of(incident, home, resource, *PATH_KINDS)]
+    for node in (home, spare):
+        tests = need_tests_on(incident, node)
+        if not (needs_of(incident, node, resource, "service") and tests.row("end", "needs")):
+            return False
+        if paths and not (tests.row("end", "tests") and all(map(tests.access, paths))):
+            return False
+    return True
