@@ -1,6 +1,8 @@
 """Shell files are clean under shellcheck."""
 
+import re
 import subprocess
+from collections import defaultdict
 from pathlib import Path
 
 import pytest
@@ -29,6 +31,16 @@ SHELL_FILES = [path for path in files_of_the_project() if is_shell(path)]
 
 def test_the_shell_files_are_found():
     assert {ROOT / "tests/lab/halab", ROOT / "tests/lab/agents/Stateful"} <= set(SHELL_FILES)
+
+
+def test_no_two_scripts_of_a_node_define_the_same_function():
+    """They are joined into one program, in which the later definition would silently win."""
+    scripts = defaultdict(list)
+    for path in (ROOT / "collectors/node").glob("*.sh"):
+        for name in re.findall(r"(?m)^ *(\w+) ?\(\) *[{(]", path.read_text()):
+            scripts[name].append(path.name)
+    assert scripts["main"] == ["node.sh"]
+    assert {name: files for name, files in scripts.items() if len(files) > 1} == {}
 
 
 def as_case(path):

@@ -12,7 +12,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from ha_report.files.needed_paths import PATH_KINDS, is_system_library, with_parents
 from ha_report.files.safe_regex import when_used
 
-_ROW = when_used(r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])")
+_ROW = when_used(
+    r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])"
+)
 _VERSIONED = when_used(r"\d\.\d+\.(?:so|jar)$")
 _MOST_BYTES = 4 << 20  # that are read of one node's needs
 _MOST_PATHS, _MOST_NAMES = 5000, 60

@@ -20,7 +20,7 @@ needs() {
     note_mounts
     need_rows=$work/need-scan/rows
     mkdir "$work/need-scan" || return
-    declared_needs >"$need_rows"
+    { declared_needs; [ ! -s "$work/config-tests" ] || cat "$work/config-tests"; } >"$need_rows"
     needs_in_files
     add_need_rows needs_of_processes
     needs_in_files

@@ -11,10 +11,14 @@
 # Works on the rows in capitals that are new, until they lead to no further file.
 needs_in_files() {
     for _ in 1 2 3 4 5 6; do
-        awk '$1 == "DONE" { total = 0 }
-            $1 ~ /^(PATH|IMPORT|RUNS|TEXT|COMMAND)$/ && !seen[$0]++ && ++count[$2] <= 1500 { new[++total] = $0 }
-            $1 == "HOME" && !seen[$0]++ { homes[$2] = homes[$2] " " $3 }
-            END { for (i = 1; i <= total; i++) { $0 = new[i]; print $0 ($1 == "IMPORT" ? homes[$2] : "") } }' "$need_rows" >"$work/need-scan/new"
+        awk '$1 == "DONE" { total = 0; round++ }
+            $1 ~ /^(PATH|RUNS|TEXT|COMMAND)$/ && !seen[$0]++ && ++count[$2] <= 1500 { new[++total] = $0 }
+            $1 == "HOME" && !seen[$0]++ { homes[$2] = homes[$2] " " $3; changed[$2] = round + 1 }
+            $1 == "IMPORT" && !seen[$0]++ && ++count[$2] <= 1500 { imports[$0]; changed[$2] = round + 1 }
+            END {
+                for (i = 1; i <= total; i++) print new[i]
+                for (row in imports) { $0 = row; if (changed[$2] >= round) print $0 homes[$2] }
+            }' "$need_rows" >"$work/need-scan/new"
         [ -s "$work/need-scan/new" ] || break
         found_needs <"$work/need-scan/new" >>"$need_rows"
         add_need_rows scan_new_files
@@ -35,6 +39,7 @@ found_pattern() {
     case $found_thing in
     *[!A-Za-z0-9._@+~/*-]* | *'*'*/* | */../* | /proc/* | /sys/* | /dev/* | /run/systemd/* | /usr/lib/ocf/lib/*) return ;;
     /etc/passwd | /etc/group | /etc/*shadow | /etc/hosts | /etc/hostname | /etc/machine-id | /etc/*tab | /etc/resolv.conf) return ;;
+    /var/lib/*/cores | /var/lib/*/cores/*) return ;;  # the working directory that agents inherit
     /?*) ;;
     *) return ;;
     esac
@@ -85,7 +90,7 @@ found_regular_file() {
     case $2 in /?*/bin/*) [ ! -f "${2%/bin/*}/pyvenv.cfg" ] || found_environment "${2%/bin/*}" ;; esac
     case $1:$2 in
     *.pid | */pid) echo "PIDFILE $found_id $2" ;;
-    code:* | writes:* | */ca-certificates.crt | */ca-bundle* | *mime.types | */magic | *.so | *.log | *.html | *.lock) ;;
+    code:* | writes:* | */ca-certificates.crt | */ca-bundle* | *mime.types | */magic | *.so | *.log | *.html | *.http | *motd | *.lock) ;;
     *.key | *.pem | *.crt | *.cer | *.cert) echo "TLS $found_id $2" ;;
     program:* | *.py | *.pl | *.sh | *:/opt/*bin/* | *:/usr/local/*bin/*) echo "READ $found_id $2 script" ;;
     *:/etc/init.d/* | *:/etc/rc.d/*) ;;

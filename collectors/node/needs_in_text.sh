@@ -22,11 +22,11 @@ function scan_path(word, kind) {
 
 function scan_host(word, use, is_expected,  host, port) {
     host = word; sub(/:[0-9]+$/, "", host); port = substr(word, length(host) + 2)
-    if (length(port) > 5) return
+    if (length(port) > 5 || host ~ /:$/) return
     if (use == "binds" && port != "") emit("port " id " " port " " origin)
     if (is_address(host) ? is_expected || port != "" : host in in_hosts && (is_expected || port != "" || host ~ /[.-]/))
         emit(use " " id " " word " " origin)
-    else if (host ~ /^[A-Za-z][A-Za-z0-9.-]+$/ && (is_expected > 1 || is_expected && (port != "" || host ~ /\./)))
+    else if (host ~ /^[A-Za-z][A-Za-z0-9.-]+$/ && (is_expected > 1 || is_expected && (port != "" || host ~ /\.[a-z]+$/)))
         emit("NAME " id " " use " " word " " origin)
 }
 

@@ -73,9 +73,10 @@ part[4] == "maps" && NF == 6 && $6 !~ /libnss_|\/gconv\// { use("code", $6) }
 part[5] == "Name" { print "process", id, pid, $2 }
 part[5] == "Groups" { for (i = 2; i <= NF; i++) print "gid", id, $i }
 part[5] == "RssAnon" && $2 > memory[id] { memory[id] = $2 }
-part[4] == "stat" { sub(/.*\) /, ""); if (!(id in ticks) || $20 < ticks[id]) ticks[id] = $20 }
+part[4] == "stat" { sub(/.*\) /, ""); threads[id] += $18; if (!(id in ticks) || $20 < ticks[id]) ticks[id] = $20 }
 END {
     for (id in ticks) printf "started %s %d\nmemory %s %d\ndescriptors %s %d\n", id, booted + ticks[id] / 100, id, memory[id], id, most_open[id]
+    for (id in threads) print "threads", id, threads[id]
     for (inode in peers) if (!(local[inode] in listens) && !seen[socket[inode], peers[inode]]++ && ++count[socket[inode]] <= 20)
         print "peer", socket[inode], peers[inode]
 }'

@@ -60,6 +60,7 @@ test_file() (
     fi
     [ -z "$account" ] || { as_account true && { [ ! -e "$1" ] || as_account test -r "$1"; }; } ||
         leave_out "$1" 'not tested, as other accounts can replace it' || exit
+    test_path=$1
     shift
     printf '$ %s\n' "$*"
     test_program=$(command -v "$1")
@@ -70,6 +71,7 @@ test_file() (
     fi
     step_name=${test_program##*/}
     step as_account "$@" 2>&1
+    echo "config-test - $test_path $? $step_name" >>"${work:-/dev/null}${work:+/config-tests}"  # for needs.txt
     echo
 )
 

@@ -6,6 +6,7 @@ from functools import reduce
 
 from ha_report import __version__
 from ha_report.audit.accepted import Deviation, with_acceptance
+from ha_report.audit.coverage import coverage_notes, cut_files, differences_of, records_needs, untested_takeovers
 from ha_report.audit.margins import margins_of
 from ha_report.audit.problems import Kind
 from ha_report.audit.rehearsal import rehearsal_of
@@ -56,6 +57,7 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
     found.sort(key=lambda problem: list(Level).index(problem.level))
     today = datetime.now(local_zone()).date()
     problems, notes = with_acceptance(in_original_lines(found, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
+    untested = sorted({resource for resource, _ in untested_takeovers(incident)})
     return Audit(
         version=__version__,
         cluster=incident.cluster.name,
@@ -69,8 +71,12 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
         margins=margins_of(incident),
-        notes=(*rehearsal.notes, *notes),
+        notes=(*rehearsal.notes, *coverage_notes(incident), *notes),
         trials=tuple(trials),
+        differences=differences_of(incident),
+        untested=tuple(untested),
+        cut_files=cut_files(incident),
+        is_incomplete=records_needs(incident) and bool(untested or cut_files(incident)),
     )
 
 
@@ -120,11 +126,13 @@ def _has_thing(problem: Problem, fault: CheckResult) -> bool:
     """Return whether a problem is about the path or account of a fault."""
     paths = [word for word in fault.sentence.split() if word.startswith("/")]
     shares_line = not {line.text for line in fault.proof}.isdisjoint(line.text for line in problem.proof)
-    return shares_line or any(f"{path} differs" in problem.why for path in paths)
+    return shares_line or any(path.rstrip(",") in problem.why for path in paths)
 
 
 def _is_shown(fault: CheckResult, problems: Sequence[Problem]) -> bool:
     """Return whether the rehearsal reports the fault of a check, and as no less severe."""
+    if fault.id == "free-space":  # of a node, so the same line of df tells that it is the same fault
+        return any(line in problem.proof for problem in problems for line in fault.proof)
     levels, kinds = [*Level, None], _ALSO_REHEARSED.get(fault.id, ())
     return any(
         kind in kinds and fault.resource in (None, resource) and fault.node in (None, node, *problem.nodes)

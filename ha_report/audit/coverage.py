@@ -15,9 +15,13 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
 
 # The agents that needs.sh passes over, as they run no service.
-_WITHOUT_NEEDS = when_used(r"ocf:(?:pacemaker:|linbit:|heartbeat:(?:IP|LVM|Filesystem|Dummy|Delay|Stateful|Route|symlink))|lsb:/|(?!ocf|lsb|systemd|service)")
+_WITHOUT_NEEDS = when_used(
+    r"ocf:(?:pacemaker:|linbit:|heartbeat:(?:IP|LVM|Filesystem|Dummy|Delay|Stateful|Route|symlink))|lsb:/|(?!ocf|lsb|systemd|service)"
+)
 # The tests of ports, addresses and free space read these.
 _SUPPORTING_FILES = {"sockets.txt", "ip_addr.txt", "disks.txt"}
 
@@ -44,7 +48,8 @@ def untested_takeovers(incident: Incident) -> frozenset[tuple[str, str]]:
 def _is_covered(inquiry: Inquiry) -> bool:
     incident, nodes = inquiry.incident, (inquiry.peers[0], inquiry.node)
     return are_needs_tested(incident, inquiry.resource, *nodes) and all(
-        _has_supporting_files(incident, node) and not needs_of(incident, node, inquiry.resource, "cut") for node in nodes
+        _has_supporting_files(incident, node) and not needs_of(incident, node, inquiry.resource, "cut")
+        for node in nodes
     )
 
 
@@ -55,10 +60,17 @@ def _has_supporting_files(incident: Incident, node: str) -> bool:
     return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
 
 
-def without_processes(incident: Incident) -> list[str]:
-    """Return the tested resources of which no process was found, so that only their declared needs are known."""
+def cut_files(incident: Incident) -> tuple[str, ...]:
+    """Return the files on the nodes' state that are not whole; no check needs a log from its beginning."""
+    with_facts = {file.file for file in incident.facts}
+    return tuple(file.path for file in incident.inputs if file.is_cut_off and file.path in with_facts)
+
+
+def coverage_notes(incident: Incident) -> Iterator[str]:
+    """Yield a note on the tested resources of which no process was found."""
     tested = (row for row in _takeovers(incident) if _is_covered(row))
-    return sorted({row.resource for row in tested if not needs_of(incident, row.peers[0], row.resource, "process")})
+    if names := [row.resource for row in tested if not needs_of(incident, row.peers[0], row.resource, "process")]:
+        yield Phrase("No process of {resources} was found: only declared needs were tested.", resources=listed(names))
 
 
 def differences_of(incident: Incident) -> tuple[str, ...]:
@@ -71,12 +83,19 @@ def differences_of(incident: Incident) -> tuple[str, ...]:
 
 def _differing(service: SpareComparison) -> Iterator[str]:
     yield from filter(service.has_other_settings, service.digests)
-    for rows, other in ((service.at_home("digest"), service.on_spare("digest")), (service.on_spare("digest"), service.at_home("digest"))):
+    for rows, other in (
+        (service.at_home("digest"), service.on_spare("digest")),
+        (service.on_spare("digest"), service.at_home("digest")),
+    ):
         paths = {row.word(0) for row in rows} - {row.word(0) for row in other}
         for path in paths:
             is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
-            if not (is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())):
+            if not (
+                is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())
+            ):
                 yield path
     yield from (name for name, *_ in other_releases(service))
-    own, good = ({row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values())
+    own, good = (
+        {row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values()
+    )
     yield from (name for name, value in own.items() if good.get(name, value) != value)

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from ha_report.audit.cause import Cause
+from ha_report.audit.coverage import untested_takeovers
 from ha_report.audit.stage import Instance, Stage, instances_of
 from ha_report.diagnosis.investigation.faults.spare import spare_faults
 from ha_report.diagnosis.investigation.faults.start import start_proof
@@ -58,11 +59,11 @@ def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Elem
 
 
 def _others(incident: Incident, instances: list[Instance], node: Node, fatal: Cause) -> Iterator[Cause]:
-    """Yield the other obstacles of a service on a node.  They do not make its failure there any less certain."""
+    """Yield the other obstacles of a service on a node."""
     found = (
         cause for instance in instances if instance.node is node for cause in obstacles(incident, instance, node) or ()
     )
-    return (cause._replace(is_certain=True, rc=None) for cause in found if cause != fatal)
+    return (cause for cause in found if cause != fatal)
 
 
 def _certain(found: tuple[Cause, ...] | None) -> Cause | None:
@@ -180,4 +181,4 @@ def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[Cause
         for fault in spare_faults(incident, name, node.name)
     )
     has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
-    return found if found or has_facts else None
+    return found if found or (has_facts and (name, node.name) not in untested_takeovers(incident)) else None

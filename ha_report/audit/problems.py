@@ -136,20 +136,17 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
         quotes(incident, (source for cause in causes for source in cause.sources))[:_MOST_LINES],
         tuple(step for fix in fixes.values() for step in for_this_cluster(incident, fix)),
         scenarios=tuple(dict.fromkeys(draft.scenarios)),
-        causes=tuple((cause.kind, cause.resource, cause.node) for cause in first.causes),
+        causes=tuple(
+            dict.fromkeys((cause.kind, cause.resource, cause.node) for row in draft.troubles for cause in row.causes)
+        ),
     )
 
 
 def _told(cause: Cause) -> str:
     words = {"resource": cause.resource, "node": cause.node}
-    if cause.rc is None:
+    if cause.rc is None or cause.kind not in _WITH_KNOWN_RESULT:
         return cause.sentence
-    if cause.kind in _WITH_KNOWN_RESULT:
-        result = Phrase(
-            'The start of {resource} there fails with "{result}".', result=_RESULTS[OcfRc(cause.rc)], **words
-        )
-    else:
-        result = Phrase("The start of {resource} there fails.", **words)
+    result = Phrase('The start of {resource} there fails with "{result}".', result=_RESULTS[OcfRc(cause.rc)], **words)
     fatal = Phrase("After that result, the cluster tries no other node.") if cause.rc == OcfRc.NOT_CONFIGURED else ""
     stuck = Phrase("So does its stop, after which the cluster fences {node} or blocks {resource}.", **words)
     return Phrase.joined((cause.sentence, result, fatal, stuck if cause.kind == "no-agent" else ""))
@@ -159,7 +156,7 @@ def _condition(draft: _Draft) -> str:
     scenario = draft.scenario
     if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is Kind.NO_RECOVERY:
         if len(draft.services) > 1:
-            return Phrase("If one of {resources} fails", resources=some(draft.services))
+            return Phrase("If one of {resources} fails", resources=_all_of(draft.services))
         return Phrase("If {resource} fails on {node}", resource=draft.services[0], node=scenario.node)
     if scenario.resources:
         return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
@@ -171,7 +168,7 @@ def _condition(draft: _Draft) -> str:
 def _consequence(draft: _Draft) -> str:
     first = draft.troubles[0]
     fates = [trouble.fate for trouble in draft.troubles if trouble.fate]
-    names, count = some(draft.services), len(draft.services)
+    names, count = _all_of(draft.services), len(draft.services)
     if first.kind is Kind.FENCING:
         return _of_fencing(first, names)
     if first.kind is Kind.NO_RECOVERY:
@@ -180,7 +177,8 @@ def _consequence(draft: _Draft) -> str:
         return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
     if first.level is Level.ADVICE:
         return Phrase("{consequence}, as configured", consequence=_down(fates))
-    if fates[0].ending in _DOWN:
+    is_doubt = first.kind is Kind.START and all(cause.rc is None for cause in first.causes)
+    if fates[0].ending in _DOWN and not is_doubt:
         return _down(fates)
     failing = listed(cause.node for cause in first.causes if cause.node and cause.rc is not None)
     if failing:
@@ -197,6 +195,10 @@ def _consequence(draft: _Draft) -> str:
     return Phrase("{services} may fail to start on {node}", services=names, node=nodes)
 
 
+def _all_of(names: Sequence[str]) -> str:
+    return listed(names, most=len(names))
+
+
 def _of_fencing(trouble: Trouble, services: str) -> str:
     if trouble.fate is None:
         is_certain = all(cause.is_certain for cause in trouble.causes)
@@ -211,11 +213,12 @@ def _down(fates: Sequence[Fate]) -> str:
     stopped = [
         name for fate in fates if fate.ending is not Ending.UNPROMOTED for name in fate.stopped or [fate.service]
     ]
+    stopped = list(dict.fromkeys(stopped))
     unpromoted = [fate.service for fate in fates if fate.ending is Ending.UNPROMOTED]
     parts = []
     if unpromoted:
-        names, count = some(unpromoted), len(unpromoted)
+        names, count = _all_of(unpromoted), len(unpromoted)
         parts.append(Phrase.counted("{services} is promoted nowhere", "{services} are promoted nowhere", count, services=names))  # fmt: skip
     if stopped:
-        parts.append(Phrase.counted("{services} runs nowhere", "{services} run nowhere", len(stopped), services=some(stopped)))  # fmt: skip
+        parts.append(Phrase.counted("{services} runs nowhere", "{services} run nowhere", len(stopped), services=_all_of(stopped)))  # fmt: skip
     return listed(parts)

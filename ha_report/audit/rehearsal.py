@@ -163,11 +163,14 @@ class _Director:
                 if stage.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
                     fates[fates.index(fate)] = Fate(fate.service, Ending.NOT_KNOWN)  # the scores are only assumed
                     continue
-                causes += [cause for cause in played.beside.get(fate.service, ()) if cause not in causes]
                 kind = Kind.START if any(cause.rc is not None for cause in causes) else Kind.NO_NODE
                 troubles.append(Trouble(kind, fate, tuple(causes)))
-            elif causes := [*played.failed.get(fate.service, ()), *doubts_of(stage, incident, played, fate.service)]:
-                troubles.append(Trouble(Kind.START, fate, tuple(causes)))
+                others = [cause for cause in played.beside.get(fate.service, ()) if cause not in causes]
+            else:
+                if causes := played.failed.get(fate.service, []):
+                    troubles.append(Trouble(Kind.START, fate, tuple(causes)))
+                others = [*doubts_of(stage, incident, played, fate.service)]
+            troubles += [Trouble(Kind.START, fate, (cause,)) for cause in others]  # each is a problem of its own
         return _outcome(scenario, fates, troubles)
 
     def resource_failures(self) -> list[ScenarioOutcome]:

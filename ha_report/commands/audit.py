@@ -38,7 +38,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
               help="Also write an HTML page; in a directory, it is audit.html.")  # fmt: skip
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
 @click.option("-a", "--all", "everything", is_flag=True,
-              help="Also print the details of advice, the failure of each resource, and the checks that passed.")  # fmt: skip
+              help="Print all proof and steps, the whole rehearsal, and each check.")  # fmt: skip
 @click.option("--accept", type=click.Path(path_type=Path), metavar="FILE", envvar="HA_REPORT_ACCEPT", show_envvar=True,
               help="Accept the deviations that this TOML file lists.")  # fmt: skip
 @click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
@@ -112,6 +112,8 @@ def audit(
     else:
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]
+    if check and result.is_incomplete:
+        problems.append(words.not_checked(result))
     if check and result.of_level(Level.WILL_FAIL):
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)

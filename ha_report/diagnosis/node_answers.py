@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.diagnosis.investigation.faults.start import start_faults
+from ha_report.diagnosis.investigation.faults.spare_answer import start_obstacles
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.incident import Incident
@@ -58,7 +58,7 @@ def present_answers(incident: Incident, answers: Iterable[Answer]) -> list[Answe
 
 def _start_reasons(incident: Incident, answer: Answer) -> Iterator[Reason]:
     for name in primitives_in(incident, answer.resource):
-        for fault in start_faults(incident, name, answer.node):
+        for fault in start_obstacles(incident, name, answer.node):
             text = (
                 Phrase("{fact} The start of {resource} there would fail", fact=fault.parts[0].sentence, resource=name)
                 if fault.rc

@@ -24,7 +24,7 @@ from ha_report.diagnosis.advice import (
     start,
     start_cluster,
 )
-from ha_report.diagnosis.investigation.faults.start import start_faults
+from ha_report.diagnosis.investigation.faults.spare_answer import start_obstacles
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.constraints import BY_DRBD
 from ha_report.incident.history.last_state import cluster_nodes
@@ -167,7 +167,7 @@ def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
 
 
 def _start_fault(incident: Incident, reason: Reason) -> Iterable[str]:
-    faults = start_faults(incident, _resource(reason), _node(reason))
+    faults = start_obstacles(incident, _resource(reason), _node(reason))
     return next((fault.fix for fault in faults if fault.thing == reason.name), ())
 
 

@@ -164,6 +164,10 @@ class Audit(NamedTuple):
     margins: tuple[Margin, ...]
     notes: tuple[str, ...]
     trials: tuple[Trial, ...] = ()
+    differences: tuple[str, ...] = ()  # files, packages and kernel settings that differ, and touch no need
+    untested: tuple[str, ...] = ()  # resources whose needs were not tested on each spare
+    cut_files: tuple[str, ...] = ()  # whose gathering timed out
+    is_incomplete: bool = False  # the collector set out to test the needs, and something is missing
 
     def of_level(self, level: Level) -> list[Problem]:
         """Return the problems of a level that are not accepted."""

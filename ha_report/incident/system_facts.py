@@ -188,18 +188,22 @@ class Agent(NamedTuple):
 
 
 class Need(NamedTuple):
-    """Something that a resource uses on a node.
-
-    The kinds, with their things: "program" and "required" (a path without which it does not start), "file" (a path that it
-    names), "made" (a directory that systemd makes), "no-library", "user" and "no-group" (of its unit), "account" (in its
-    configuration), "host" (NAME[:PORT]), "dependency" (UNIT STATE), "process" (PID NAME), "certificate" (END_S PATH),
-    "key" and "certified" (CHECKSUM PATH, of the public key in a key file or a certificate), "acl" (a path that has one).
-    """
+    """A row of needs.txt: something that a resource uses, or the result of a test.  docs/bundle.md lists the kinds."""
 
     kind: str
-    resource: str
+    resource: str  # "-": a result, which holds for the node
     thing: str
     source: Source
+
+    def word(self, place: int) -> str:
+        """Return a word of `thing`; empty if it has fewer."""
+        words = self.thing.split(" ", place + 1)
+        return words[place] if place < len(words) else ""
+
+    def number(self, place: int) -> int:
+        """Return a word of `thing` as a number; 0 if it is none."""
+        word = self.word(place)[:20]
+        return int(word) if word.isdecimal() else 0
 
 
 class SystemFacts(NamedTuple):

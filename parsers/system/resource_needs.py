@@ -15,6 +15,7 @@ from ha_report.placement.cib.values import milliseconds
 _LONGEST = 4000  # characters of a line
 _ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* ((?:gid=(\d{1,10}))?.*))")
 _NEED = when_used(r"([a-z-]+)\t([^\t]+)\t(\S.*)")
+_OF_ID = "id\t-\t"
 _GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
 _ENTRY = when_used(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
 _OF_GROUP, _OF_PASSWD = 4, 7  # fields
@@ -37,9 +38,12 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def needs(lines: Sequence[str], file: str) -> SystemFacts:
-    """Return what each resource uses."""
+    """Return what each resource uses, the results of the tests, and the accounts that were tested."""
     rows = ((_NEED.fullmatch(line[:_LONGEST]), Source(file, number)) for number, line in enumerate(lines, start=1))
-    return SystemFacts(needs=tuple(Need(row[1], row[2], row[3], source) for row, source in rows if row))
+    ids = [line.removeprefix(_OF_ID).replace(" ", "\t", 1) if line.startswith(_OF_ID) else "" for line in lines]
+    return accounts(ids, file)._replace(
+        needs=tuple(Need(row[1], row[2], row[3], source) for row, source in rows if row)
+    )
 
 
 def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:

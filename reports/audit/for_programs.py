@@ -37,6 +37,8 @@ def as_json(audit: Audit) -> str:
         ],
         "margins": [{name: getattr(row, name) for name in _OF_MARGINS} for row in audit.margins],
         "notes": audit.notes,
+        "differences": audit.differences,
+        "needs_not_tested": audit.untested,
     }
     return json.dumps(document, indent=1) + "\n"
 
@@ -95,8 +97,11 @@ def _fate(fate: Fate) -> dict[str, Any]:
 
 
 def status_of(audit: Audit) -> Status:
-    """Return the status of the worst problem that is not accepted; without a rehearsal, nothing is known to be OK."""
-    return _STATUSES.get(words.verdict(audit) or Level.ADVICE, Status.OK if audit.scenarios else Status.UNKNOWN)
+    """Return the status of the worst problem that is not accepted; without a complete rehearsal, nothing is known to be OK."""
+    return _STATUSES.get(
+        words.verdict(audit) or Level.ADVICE,
+        Status.OK if audit.scenarios and not audit.is_incomplete else Status.UNKNOWN,
+    )
 
 
 def nagios(audit: Audit) -> str:

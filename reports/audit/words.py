@@ -2,7 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.audit_result import Answer, Audit, Ending, Fate, Holds, Scenario, Service, Start, Trial, worst
+from ha_report.incident.audit_result import (
+    Answer,
+    Audit,
+    Ending,
+    Fate,
+    Holds,
+    Problem,
+    Scenario,
+    Service,
+    Start,
+    Trial,
+    worst,
+)
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.phrases import listed, some
 from ha_report.translation import Phrase
@@ -22,10 +34,10 @@ _STARTS = {
     Start.FAILS: Phrase("after a failed start"),
     Start.MAY_FAIL: Phrase("it may fail there"),
     Start.NOT_KNOWN: Phrase("start not checked"),
-    Start.NO_OBSTACLE: Phrase("the comparison found no obstacle"),
+    Start.NO_OBSTACLE: Phrase("no obstacle was found"),
 }
 START_NOT_CHECKED = Phrase(
-    "“Start not checked”: the files do not show what the new node has installed. A bundle of `ha-report collect` does."
+    "“Start not checked”: the files do not show whether the new node has what the service needs. `ha-report collect` tests that, as root."
 )
 
 
@@ -36,6 +48,45 @@ def verdict(audit: Audit) -> Level | None:
 
 def headline(audit: Audit) -> str:
     """Return the answer to: will the next failover work?"""
+    if not audit.scenarios or not (audit.untested or audit.cut_files):
+        return _answer(audit)
+    if verdict(audit) in (None, Level.ADVICE) and not any(scenario.level for scenario in audit.scenarios):
+        return Phrase("No obstacle to a failover was found, but not everything was checked")
+    return Phrase("{answer}; not everything was checked", answer=_answer(audit))
+
+
+def headline_style(audit: Audit) -> str:
+    """Return the style of the headline, which is calm only for a complete rehearsal without a problem."""
+    level = verdict(audit) or Level.ADVICE
+    return "warning" if level is Level.ADVICE and (not audit.scenarios or not_checked(audit)) else STYLES[level]
+
+
+def not_checked(audit: Audit) -> str:
+    """Return the tests that are missing; empty if there are none."""
+    parts = []
+    if audit.untested:
+        parts.append(Phrase("the needs of {resources} on the spare nodes", resources=some(audit.untested)))
+    if audit.cut_files:
+        parts.append(Phrase("what depends on the incomplete {files}", files=some(audit.cut_files)))
+    return Phrase("Not checked: {things}.", things=listed(parts)) if parts else ""
+
+
+def differences(names: str) -> str:
+    """Return the sentence on what differs between the nodes without being a problem."""
+    return Phrase("Differences that touch no known need: {names}.", names=names)
+
+
+def title(problem: Problem) -> str:
+    """Return a problem's sentence behind its level."""
+    return Phrase("{label}: {text}", label=LEVELS[problem.level], text=problem.sentence)
+
+
+def trials_not_made(audit: Audit) -> list[str]:
+    """Return why fence devices were not asked, although the user wanted that."""
+    return list(dict.fromkeys(_trial(trial) for trial in audit.trials if trial.answer is Answer.NOT_ASKED))
+
+
+def _answer(audit: Audit) -> str:
     level = verdict(audit)
     if level is Level.WILL_FAIL:
         return Phrase("A failover will fail")
@@ -50,12 +101,18 @@ def headline(audit: Audit) -> str:
     return Phrase("Nothing was found that stands in the way of a failover")
 
 
+def counts(audit: Audit) -> str:
+    """Return how many problems there are of each level."""
+    rows = [
+        *((LEVELS[level], len(audit.of_level(level))) for level in Level),
+        (Phrase("Accepted"), len(audit.accepted)),
+    ]
+    return Phrase.joined(Phrase("{label}: {count}.", label=label, count=f"{count:,}") for label, count in rows if count)
+
+
 def tally(audit: Audit) -> str:
     """Return how many problems there are of each level, and what was rehearsed."""
-    counts = [(LEVELS[level], len(audit.of_level(level))) for level in Level] + [
-        (Phrase("Accepted"), len(audit.accepted))
-    ]
-    parts = [Phrase("{label}: {count}.", label=label, count=f"{count:,}") for label, count in counts if count]
+    parts = [counts(audit)]
     if audit.scenarios:
         losses = sum(not scenario.resources for scenario in audit.scenarios)
         failures = sum(len(scenario.resources) for scenario in audit.scenarios)
@@ -168,7 +225,13 @@ def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[Che
 
 
 def passed(audit: Audit) -> str:
-    """Return how many checks passed."""
+    """Return how many checks passed, and how many lack a file."""
+    if audit.not_made:
+        return Phrase(
+            "Checks: {passed} passed, {lacking} not made.",
+            passed=str(len(audit.passed)),
+            lacking=str(len(audit.not_made)),
+        )
     return Phrase.counted("{count} check passed.", "{count} checks passed.", len(audit.passed))
 
 

@@ -69,7 +69,8 @@ def _free_space(incident: Incident) -> Verdicts:
     for node, facts in machine_facts(incident):
         for row in facts.file_systems:
             disks[node][row.mount, row.of_inodes] = row
-    yield PASSED if disks and disks.keys() >= set(full_nodes(incident)) else Lacks("disks.txt")
+    is_cut = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
+    yield PASSED if disks and not is_cut and disks.keys() >= set(full_nodes(incident)) else Lacks("disks.txt")
     managed = {resource.parameters.get("directory", "").rstrip("/") for resource in using(incident, "Filesystem")}
     for node, rows in disks.items():
         used = managed | {_mount_of(folder, {mount for mount, _ in rows}) for folder in _CLUSTER_FOLDERS}

@@ -10,15 +10,17 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Check, Fault, La
 from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
+from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import agent_type
 from ha_report.incident.constraints import is_tied
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
-from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, ports_of
+from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, needs_of, ports_of
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.placement.moments import scheduled
 from ha_report.times import SECOND
@@ -45,7 +47,7 @@ def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault
     alike: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
     for node in service.spares:
         for fault in start_faults(incident, resource.id, node):
-            if fault.kind in kinds:
+            if fault.kind in kinds and (fault.rc or fault.kind != "no-path" or not _is_tested(incident, service)):
                 alike.setdefault((fault.kind, fault.thing), {})[node] = fault
     for (kind, thing), by_node in alike.items():
         faults = list(by_node.values())
@@ -61,6 +63,12 @@ def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault
             parameter=faults[0].parameter,
             **words,
         )
+
+
+def _is_tested(incident: Incident, service: Service) -> bool:
+    """Say whether the service's needs were tested on its spares, which decides whether a difference matters."""
+    pairs = [(home, node) for home in service.runs_on[:1] for node in service.spares]
+    return bool(pairs) and all(are_needs_tested(incident, service.configured.id, *pair) for pair in pairs)
 
 
 def _made(service: Service, file: str, is_known: Callable[[str], object]) -> Verdicts:
@@ -140,7 +148,7 @@ def _files_present(incident: Incident, service: Service) -> Verdicts:
             yield from _made(service, "paths.txt", rows.get)
             sums = {node: row for node, row in rows.items() if row and row.checksum}
             is_alike = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
-            if len({row.checksum for row in sums.values()}) > 1 and not is_alike:
+            if len({row.checksum for row in sums.values()}) > 1 and not is_alike and not _is_tested(incident, service):
                 steps = [cluster_daemons.FILE_SUM.given(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
                 yield Fault("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
@@ -154,7 +162,11 @@ def _accounts_present(incident: Incident, service: Service) -> Verdicts:
         rows = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
         yield from _made(service, "accounts.txt", rows.get)
         known = {node: row for node, row in rows.items() if row and row.uid is not None}
-        if len({row.uid for row in known.values()}) > 1 and using(incident, "Filesystem"):
+        if (
+            len({row.uid for row in known.values()}) > 1
+            and using(incident, "Filesystem")
+            and not _is_tested(incident, service)
+        ):
             ids = on_each({node: str(row.uid) for node, row in known.items()})
             steps = [system.USER.given(name=account)]
             yield Fault(
@@ -185,6 +197,12 @@ def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
     return found
 
 
+def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -> bool:
+    """Say whether a resource may keep a connection to a port; a proxy, which connects for each request, starts without."""
+    is_connected = any(need.thing.endswith(f":{port}") for need in needs_of(incident, node, resource, "peer"))
+    return is_connected or not needs_of(incident, node, resource, "process")
+
+
 @_of_each_service("order-of-clients")
 def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
@@ -197,5 +215,8 @@ def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
         for server, listener in servers.items():
             is_ordered = is_tied(incident, "order", name, server) or is_tied(incident, "order", server, name)
             steps = add_order(incident, server, name)
-            fault = Fault("none", [source, listener.source], steps, resource=name, first=server, port=str(port))
+            level = Level.AT_RISK if _may_be_connected(incident, node, name, port) else Level.ADVICE
+            fault = Fault(
+                "none", [source, listener.source], steps, at_most=level, resource=name, first=server, port=str(port)
+            )
             yield PASSED if is_ordered else fault

@@ -59,7 +59,9 @@ class NeedTests:
     def ownership(self, path: str) -> Ownership | None:
         """Return who owns a path."""
         row = self.row("status", path)
-        return Ownership(row.word(1), row.word(2), row.word(3), row.number(4), row.number(5), row.source) if row else None
+        return (
+            Ownership(row.word(1), row.word(2), row.word(3), row.number(4), row.number(5), row.source) if row else None
+        )
 
     def real_path(self, path: str) -> str:
         """Return a path with its symbolic links resolved."""

@@ -19,12 +19,11 @@ from ha_report.times import SECOND
 _OF_ACCOUNT = when_used(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
 _OF_SECRET = when_used(r"(?i)pass|pwd|secret|token|key")
 _HOST = when_used(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
-_INTERPRETERS = ("python", "java", "perl", "ruby", "node", "sh", "bash", "socat", "nc")
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
 
 
 def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[Need]:
-    """Return what of these kinds a node has noted for a resource; only a live audit gathers that."""
+    """Return what of these kinds a node has noted for a resource."""
     return [need for need in _by_resource(incident, node).get(resource, ()) if need.kind in kinds]
 
 
@@ -34,7 +33,7 @@ def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
 
 
 def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
-    """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its configuration."""
+    """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its processes."""
     facts, settings = system_of(incident, node), {**defaults, **trouble.named}
     names = [value for name, value in settings.items() if _OF_ACCOUNT.fullmatch(name)]
     unit = f"{(trouble.agent_type or '').removesuffix('.service')}.service User"
@@ -47,13 +46,12 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
     """Return the ports of a resource on a node where it runs: those of its processes, or else of its program."""
     configured = resource_of(incident, resource)
     processes = dict(need.thing.partition(" ")[::2] for need in needs_of(incident, node, resource, "process"))
-    if own := [row for row in listeners_on(incident, node) if str(row.pid) in processes]:
-        return own
+    if processes:
+        return [row for row in listeners_on(incident, node) if str(row.pid) in processes]
     kind = (agent_type(configured.agent if configured else None) or "").removesuffix(".service")
     programs = {
         kind,
         *_PROGRAMS.get(kind, ()),
-        *(name for name in processes.values() if not name.startswith(_INTERPRETERS)),
     }
     numbers = {
         value for name, value in (configured.parameters if configured else {}).items() if name in ("port", "pgport")
@@ -64,7 +62,7 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
 def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
     """Yield the words in the parameters and the configuration of a resource that may be hosts, each with its port."""
     configured = resource_of(incident, resource)
-    texts = [(need.thing, need.source) for need in needs_of(incident, node, resource, "host")]
+    texts = [(need.word(0), need.source) for need in needs_of(incident, node, resource, "host", "peer")]
     for name, value in configured.parameters.items() if configured else ():
         if configured and not _OF_SECRET.search(name) and not value.startswith("/"):
             texts.append((value, configured.parameter_sources.get(name, configured.source)))

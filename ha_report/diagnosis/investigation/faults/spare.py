@@ -55,7 +55,9 @@ def _distinct(faults: Iterable[Fault]) -> tuple[Fault, ...]:
     closed = [fault.thing for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
     found: dict[str, Fault] = {}
     for fault in ordered:
-        is_repeat = fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
+        is_repeat = (
+            fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
+        )
         if not is_repeat and not any(is_below(fault.thing, folder) for folder in closed if folder != fault.thing):
             found.setdefault(fault.thing, fault)
     return tuple(found.values())

@@ -8,7 +8,7 @@ from ha_report.diagnosis.investigation.faults.paths import full_disk
 from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
 from ha_report.files.needed_paths import with_parents
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.need_tests import DIRECTORY, NOT_EMPTY
+from ha_report.incident.nodes.need_tests import DIRECTORY, NOT_EMPTY, Ownership
 from ha_report.incident.nodes.node_lookups import account_of, mount_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.nodes.node_system import system_of
@@ -71,7 +71,7 @@ def _is_opened_by_root(service: SpareComparison, need: Need) -> bool:
 
 
 def _closed(service: SpareComparison, path: str, account: str, letter: str) -> Fault | None:
-    own, good = service.spare.ownership(path), service.home.ownership(path)
+    own = service.spare.ownership(path)
     if own is None:
         return None
     words = {"path": path, "account": account, "rights": own.rights, **service.nodes}
@@ -81,6 +81,19 @@ def _closed(service: SpareComparison, path: str, account: str, letter: str) -> F
         sentence = Phrase("On {node}, {account} may not execute {path} ({rights}).", **words)
     else:
         sentence = Phrase("On {node}, {account} may not read {path} ({rights}).", **words)
+    may_be_root = (
+        service.starts_as_root and account != "root" and not service.on_spare("account") and is_below(path, "/etc")
+    )
+    if may_be_root:
+        sentence = Phrase.joined((sentence, Phrase("That matters unless root reads it for the service.")))
+    sources = [service.spare.source(path, account), own.source]
+    fix = _opened(service, path, account, own)
+    return service.fault("no-access", path, sentence, sources, *fix, is_certain=not may_be_root)
+
+
+def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -> tuple[str, ...]:
+    """Return the steps that give an account the access that it has at home."""
+    good, words = service.home.ownership(path), {"account": account, **service.nodes}
     member, other = (account_of(service.incident, node, account) for node in service.nodes.values())
     fix: tuple[str, ...] = (Phrase("Give {account} access to it.", **words),)
     if good and good.rights != own.rights:
@@ -92,8 +105,12 @@ def _closed(service: SpareComparison, path: str, account: str, letter: str) -> F
     elif member and other and own.group in other.groups and own.group not in member.groups:
         fix = (Phrase("Add {account} to the group {group}, as on {peer}.", group=own.group, **words),)
     elif good:
-        fix = (Phrase("Owner and mode are as on {peer}, so compare the ACL (getfacl) and the attributes (lsattr).", **words),)
-    return service.fault("no-access", path, sentence, [service.spare.source(path, account), own.source], *fix)
+        fix = (
+            Phrase(
+                "Owner and mode are as on {peer}, so compare the ACL (getfacl) and the attributes (lsattr).", **words
+            ),
+        )
+    return fix
 
 
 def _mount_option(service: SpareComparison, path: str, letter: str) -> Fault | None:
@@ -114,7 +131,11 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
         return None
     is_listed = any(row.directory == good.directory for row in system_of(service.incident, service.inquiry.node).fstab)
     is_remote = any(need.word(0) == path for need in service.at_home("remote"))
-    if not (is_listed or is_remote or (service.spare.first_missing(path) and good.directory.count("/") > 1 and not is_log(path))):
+    if not (
+        is_listed
+        or is_remote
+        or (service.spare.first_missing(path) and good.directory.count("/") > 1 and not is_log(path))
+    ):
         return None
     words = {"mount": good.directory, **service.nodes}
     sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
@@ -156,9 +177,18 @@ def _left_over(service: SpareComparison, need: Need) -> Fault | None:
     words, sources = {"path": path, **service.nodes}, [service.spare.source(path)]
     own = service.spare.access(path)
     # A lock that the process holds open is one of the kernel, which ends with it.
-    if path.endswith((".lock", ".lck")) and need.kind in ("names", "mentions") and own and not service.on_spare("process"):
-        sentence = Phrase("{node} has the lock file {path}. That matters unless the service detects stale locks.", **words)
-        return service.fault("locked", path, sentence, sources, Phrase("Remove it if nothing uses it."), is_certain=False)
+    if (
+        path.endswith((".lock", ".lck"))
+        and need.kind in ("names", "mentions")
+        and own
+        and not service.on_spare("process")
+    ):
+        sentence = Phrase(
+            "{node} has the lock file {path}. That matters unless the service detects stale locks.", **words
+        )
+        return service.fault(
+            "locked", path, sentence, sources, Phrase("Remove it if nothing uses it."), is_certain=False
+        )
     is_emptied = "r" in own and DIRECTORY not in own and NOT_EMPTY not in own and NOT_EMPTY in service.home.access(path)
     is_essential = need.kind in ("program", "code") or path.endswith((".key", ".pem", ".crt"))
     if is_emptied and (is_essential or any(row.word(0) == path for row in service.at_home("digest"))):
@@ -171,8 +201,20 @@ def _too_open(service: SpareComparison, need: Need) -> Fault | None:
     """Return a private key that everybody may read, which servers such as PostgreSQL and sshd refuse."""
     path = need.word(0)
     own, good = service.spare.ownership(path), service.home.ownership(path)
-    if not (own and good and path.endswith(("key", "key.pem"))) or is_volatile(path) or own.mode.endswith("0") or not good.mode.endswith("0"):
+    if (
+        not (own and good and path.endswith(("key", "key.pem")))
+        or is_volatile(path)
+        or own.mode.endswith("0")
+        or not good.mode.endswith("0")
+    ):
         return None
-    sentence = Phrase("Everybody may read {path} on {node}. That matters if the service refuses such a key.", path=path, **service.nodes)
-    fix = Phrase("Make it {rights}, as on {peer}:", rights=good.mode, **service.nodes), repairs.SET_MODE.given(mode=good.mode, path=path)
+    sentence = Phrase(
+        "Everybody may read {path} on {node}. That matters if the service refuses such a key.",
+        path=path,
+        **service.nodes,
+    )
+    fix = (
+        Phrase("Make it {rights}, as on {peer}:", rights=good.mode, **service.nodes),
+        repairs.SET_MODE.given(mode=good.mode, path=path),
+    )
     return service.fault("no-access", path, sentence, [own.source], *fix, is_certain=False)

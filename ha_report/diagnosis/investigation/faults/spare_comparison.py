@@ -102,7 +102,10 @@ class SpareComparison:
 
     @cached_property
     def _has_other_unit(self) -> bool:
-        good, own = ({need.thing for need in rows if "/systemd/" in need.word(0)} for rows in (self.at_home("digest"), self.on_spare("digest")))
+        good, own = (
+            {need.thing for need in rows if "/systemd/" in need.word(0)}
+            for rows in (self.at_home("digest"), self.on_spare("digest"))
+        )
         return good != own
 
     def _other_releases(self) -> list[str]:

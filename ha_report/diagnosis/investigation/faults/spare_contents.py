@@ -17,15 +17,37 @@ _PRIVATE = 4  # the place of the secrets' checksum in a digest
 
 def content_faults(service: SpareComparison) -> Iterator[Fault]:
     """Yield the faults; no step shows the content of a file."""
-    for find in (_other_secrets, _odd_pairs, _expired, _carriage_returns, _modules_not_loaded, _older_releases):
+    for find in (
+        _rejected_configurations,
+        _other_secrets,
+        _odd_pairs,
+        _expired,
+        _carriage_returns,
+        _modules_not_loaded,
+        _older_releases,
+    ):
         yield from find(service)
+
+
+def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the differing files that the service's own test accepts only at home."""
+    for path in filter(service.has_other_settings, service.digests):
+        own, good = service.spare.row("config-test", path), service.home.row("config-test", path)
+        if own and good and (own.word(1), good.word(1)) == ("1", "0"):
+            words = {"path": path, "program": own.word(2), **service.nodes}
+            sentence = Phrase("{path} differs on {node}, and the configuration test of {program} rejects it.", **words)
+            step = Phrase("Run that test on {node}, and correct what it reports.", **words)
+            needs_storage = any(service.spare.is_provided(need.word(0)) for need in service.paths)
+            yield service.fault("other-content", path, sentence, [own.source], step, is_certain=not needs_storage)
 
 
 def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
     for path, (good, own) in service.digests.items():
         if good.word(_PRIVATE) != own.word(_PRIVATE):
             words = {"path": path, **service.nodes}
-            sentence = Phrase("A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words)
+            sentence = Phrase(
+                "A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words
+            )
             step = Phrase("Give {node} the one that {peer} uses.", **words)
             yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
 
@@ -55,8 +77,14 @@ def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
     programs = {need.word(0) for need in service.on_spare("program")} - {need.thing for need in service.at_home("crlf")}
     for need in service.on_spare("crlf"):
         if need.thing in programs:
-            sentence = Phrase("On {node}, {path} has CRLF line endings, so its interpreter is not found.", path=need.thing, **service.nodes)
-            yield service.fault("other-content", need.thing, sentence, [need.source], Phrase("Remove the carriage returns."))
+            sentence = Phrase(
+                "On {node}, {path} has CRLF line endings, so its interpreter is not found.",
+                path=need.thing,
+                **service.nodes,
+            )
+            yield service.fault(
+                "other-content", need.thing, sentence, [need.source], Phrase("Remove the carriage returns.")
+            )
 
 
 def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
@@ -64,7 +92,9 @@ def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
     for need in service.at_home("names"):
         if need.word(0) in loaded and need.word(0).endswith(".so") and service.has_own_version(need.word(1)):
             words = {"module": need.word(0).rpartition("/")[2], "path": need.word(1), **service.nodes}
-            sentence = Phrase("Only {peer} loads {module}, by {path}. That matters if a setting on {node} uses it.", **words)
+            sentence = Phrase(
+                "Only {peer} loads {module}, by {path}. That matters if a setting on {node} uses it.", **words
+            )
             step = Phrase("Enable the module on {node}.", **words)
             yield service.fault("no-library", need.word(0), sentence, [need.source], step, is_certain=False)
 
@@ -92,7 +122,10 @@ def _older_releases(service: SpareComparison) -> Iterator[Fault]:
     for name, own, good, source in other_releases(service):
         if _feature_release(own) < _feature_release(good):
             words = {"package": name, "own": own, "good": good, **service.nodes}
-            sentence = Phrase("{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.", **words)
+            sentence = Phrase(
+                "{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.",
+                **words,
+            )
             step = Phrase("Upgrade {package} on {node}.", **words)
             yield service.fault("no-package", name, sentence, [source], step, is_certain=False)
 

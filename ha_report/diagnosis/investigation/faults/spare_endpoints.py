@@ -29,8 +29,12 @@ def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
     bound = {port.address for port in ports}
     for need in _hosts_for_spare(service):
         address = next(iter(_resolved(service, need)), "")
-        is_bound = need.kind == "binds" or any(port.address == address and _port(need) in (None, port.port) for port in ports)
-        yield _other_resolution(service, need) or (_foreign_address(service, need, address, bound) if is_bound else None)
+        is_bound = need.kind == "binds" or any(
+            port.address == address and _port(need) in (None, port.port) for port in ports
+        )
+        yield _other_resolution(service, need) or (
+            _foreign_address(service, need, address, bound) if is_bound else None
+        )
     for port in ports:
         yield _forbidden_by_kernel(service, port) or _port_not_configured(service, port)
     yield from _other_servers(service)
@@ -83,7 +87,9 @@ def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
     own, good = service.spare.row("address", name), service.home.row("address", name)
     if own is None or good is None or not ip_of(good.word(1)) or name == "localhost" or _is_node(service, name):
         return None
-    is_each_own = _holds(service, service.nodes["node"], own.word(1)) and _holds(service, service.nodes["peer"], good.word(1))
+    is_each_own = _holds(service, service.nodes["node"], own.word(1)) and _holds(
+        service, service.nodes["peer"], good.word(1)
+    )
     if is_each_own or not set(own.thing.split()[1:]).isdisjoint(good.thing.split()[1:]):
         return None
     words = {"name": name, "own": own.word(1), "good": good.word(1), **service.nodes}
@@ -110,9 +116,13 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
     if _holds(service, service.nodes["peer"], address):
         sentence = Phrase("On {node}, {file} makes the service listen on {address}, which only {peer} has.", **words)
     elif providers or address in bound:
-        return _kernel_setting(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
+        return (
+            _kernel_setting(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
+        )
     elif all(_host(need) != _host(other) for other in service.at_home("binds")):
-        sentence = Phrase("On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words)
+        sentence = Phrase(
+            "On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words
+        )
     else:
         return None
     step = Phrase("Use the service's cluster address there, or that of {node}.", **words)
@@ -139,7 +149,9 @@ def _forbidden_by_kernel(service: SpareComparison, port: ListeningPort) -> Fault
 def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault:
     own, good = _sysctls(service, name)
     words = {"name": name, "own": str(own), "good": str(good), "endpoint": endpoint, **service.nodes}
-    sentence = Phrase("{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words)
+    sentence = Phrase(
+        "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
+    )
     row = sysctl_of(service.incident, service.inquiry.node, name)
     fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={good}")
     return service.fault("other-setting", name, sentence, [row.source if row else None], *fix)
@@ -147,10 +159,16 @@ def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault
 
 def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault | None:
     need = next((need for need in service.at_home("port") if need.number(0) == port.port), None)
-    if need is None or not service.has_own_version(need.word(1)) or any(row.number(0) == port.port for row in service.on_spare("port")):
+    if (
+        need is None
+        or not service.has_own_version(need.word(1))
+        or any(row.number(0) == port.port for row in service.on_spare("port"))
+    ):
         return None
     words = {"file": _file(need), "port": str(port.port), **service.nodes}
-    sentence = Phrase("The service listens on port {port}, which {file} sets on {peer}. Nothing sets it on {node}.", **words)
+    sentence = Phrase(
+        "The service listens on port {port}, which {file} sets on {peer}. Nothing sets it on {node}.", **words
+    )
     step = Phrase("If clients use that port, set it on {node}, too.", **words)
     return service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
 
@@ -158,7 +176,11 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
 def _other_servers(service: SpareComparison) -> Iterator[Fault]:
     """Yield the files that name other servers on the spare.  Nodes may name themselves, or each other."""
     good, own = (
-        {need.thing: need for need in rows if _port(need) and _host(need).startswith(("127.", "localhost")) or not _is_node(service, _host(need))}
+        {
+            need.thing: need
+            for need in rows
+            if (_port(need) and _host(need).startswith(("127.", "localhost"))) or not _is_node(service, _host(need))
+        }
         for rows in (service.at_home("host"), service.on_spare("host"))
     )
     for need in (need for text, need in good.items() if text not in own and service.has_other_settings(need.word(1))):
@@ -179,8 +201,15 @@ def _local_servers(service: SpareComparison) -> Iterator[Fault]:
     for need in service.at_home("peer", "host"):
         port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
         server = next(iter(listeners_on(incident, home, port)), None) if port else None
-        if server and server.pid not in managed and listeners_on(incident, node) and not listeners_on(incident, node, port):
+        if (
+            server
+            and server.pid not in managed
+            and listeners_on(incident, node)
+            and not listeners_on(incident, node, port)
+        ):
             words = {"process": server.process or "?", "endpoint": need.word(0), **service.nodes}
             sentence = Phrase("The service uses {process} at {endpoint}, where nothing listens on {node}.", **words)
             step = Phrase("Start that server on {node}, unless it starts with the service.", **words)
-            yield service.fault("no-route", f"port {port}", sentence, [need.source, server.source], step, is_certain=False)
+            yield service.fault(
+                "no-route", f"port {port}", sentence, [need.source, server.source], step, is_certain=False
+            )

@@ -59,7 +59,11 @@ def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
     if need.kind == "config":  # one of the files in a directory; what it sets is compared
         is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
         return _absent(service, need, gap) if is_main else None
-    if need.kind == "usual" and DIRECTORY not in at_home and all(row.word(0) != path for row in service.at_home("digest")):
+    if (
+        need.kind == "usual"
+        and DIRECTORY not in at_home
+        and all(row.word(0) != path for row in service.at_home("digest"))
+    ):
         return None  # it has only comments
     if _is_input(service, need, gap):
         return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
@@ -93,7 +97,9 @@ def _is_input(service: SpareComparison, need: Need, gap: str) -> bool:
         return True
     if account == "root":
         return has_fixed_content(path) and _predates_start(service, gap)
-    return "w" not in service.home.access(gap, account) and (not service.starts_as_root or _predates_start(service, gap))
+    return "w" not in service.home.access(gap, account) and (
+        not service.starts_as_root or _predates_start(service, gap)
+    )
 
 
 def _predates_start(service: SpareComparison, path: str) -> bool:
@@ -115,7 +121,11 @@ def _missing_directory(service: SpareComparison, need: Need, gap: str) -> Fault 
     is_stock = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
     may_be_made = bool(service.on_spare("makes")) or not service.starts_as_root
     is_named = any(is_below(row.word(0), gap) for row in service.on_spare("names", "mentions"))
-    if not _predates_start(service, gap) or not (is_named or is_log(gap)) or (is_volatile(gap) and (may_be_made or is_stock)):
+    if (
+        not _predates_start(service, gap)
+        or not (is_named or is_log(gap))
+        or (is_volatile(gap) and (may_be_made or is_stock))
+    ):
         return None
     return _absent(service, need, gap, is_certain=need.kind in ("writes", "cwd") and not may_be_made)
 
@@ -138,7 +148,9 @@ def _absent(service: SpareComparison, need: Need, gap: str, *, is_certain: bool 
     sentence = Phrase("{peer} has {path}; {node} does not.", **words)
     fix = _provide(service, need, gap)
     if link := service.spare.row("link", gap):
-        sentence = Phrase("On {node}, {path} is a link to {target}, which does not exist.", target=link.word(1), **words)
+        sentence = Phrase(
+            "On {node}, {path} is a link to {target}, which does not exist.", target=link.word(1), **words
+        )
         if need.kind != "code":
             fix = (Phrase("Restore the target, or correct the link."),)
     if not is_certain:
@@ -158,13 +170,19 @@ def _provide(service: SpareComparison, need: Need, gap: str) -> tuple[str, ...]:
         return (_create_at_boot(service, gap),)
     if status and DIRECTORY in service.home.access(gap) and not has_fixed_content(path):
         create = repairs.CREATE_DIRECTORY.given(path=gap, owner=status.owner, group=status.group, mode=status.mode)
-        return Phrase("Create it:") if is_log(gap) else Phrase("Create it, then add any data that belongs there:"), create
+        return Phrase("Create it:") if is_log(gap) else Phrase(
+            "Create it, then add any data that belongs there:"
+        ), create
     copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{gap}"))
     return Phrase("Copy it from {peer}:", **service.nodes), copy
 
 
 def _create_at_boot(service: SpareComparison, path: str) -> str:
-    return Phrase("Have {node} create {path} at each boot, with RuntimeDirectory= or in /etc/tmpfiles.d.", path=path, **service.nodes)
+    return Phrase(
+        "Have {node} create {path} at each boot, with RuntimeDirectory= or in /etc/tmpfiles.d.",
+        path=path,
+        **service.nodes,
+    )
 
 
 def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
@@ -177,7 +195,9 @@ def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
         return None
     if service.spare.row("at-boot", top) or _is_made(service, top) or service.on_spare("makes"):
         return None
-    sentence = Phrase("After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes)
+    sentence = Phrase(
+        "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes
+    )
     return service.fault("no-path", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False)
 
 

@@ -1,4 +1,4 @@
-"""What has gone stale in the network of a spare node: links, ports, the firewall, names and routes."""
+"""What is in the way in the network of a spare node: links, ports in use, the firewall and routes."""
 
 import re
 from collections.abc import Iterator
@@ -8,24 +8,22 @@ from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.addresses import address_faults, free_port
 from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.files.safe_regex import when_used
-from ha_report.incident.addresses import ADDRESS_AGENTS, addresses
-from ha_report.incident.config_differences import config_files
+from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration import Interface, ListeningPort
 from ha_report.incident.configuration_lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
-from ha_report.incident.model import OcfRc, has_name
-from ha_report.incident.nodes.node_lookups import host_entry, listeners_on
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.need_tests import need_tests_on
+from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import hosts_named, needs_of, ports_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.system_facts import Setting
 from ha_report.translation import Phrase
 
-_LISTENS = when_used(r"(?i)listen|bind|interface")
 
-
-def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
+def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield what keeps the service from listening on the node, its clients from reaching it, or it from its servers."""
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield _link(inquiry)
@@ -33,17 +31,17 @@ def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
         return
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
         yield _taken(inquiry, port)
-        yield _bound_to_home(inquiry, port.address.strip("[]"))
         yield _firewall(inquiry, str(port.port))
     hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
+    results = need_tests_on(inquiry.incident, inquiry.node)
+    hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]
     named = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
     yield from (
         fault._replace(kind=fault.kind or "no-route")
         for fault in named
         if fault and not _is_routed(inquiry, fault.thing)
     )
-    yield from (_other_address(inquiry, host) for host in hosts)
 
 
 def _is_routed(inquiry: Inquiry, address: str) -> bool:
@@ -52,25 +50,6 @@ def _is_routed(inquiry: Inquiry, address: str) -> bool:
     routes = (each.parameters.get("destination", "") for each in resources if agent_type(each.agent) == "Route")
     networks = (network_of(*route.partition("/")[::2]) for route in routes)
     return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
-
-
-def _bound_to_home(inquiry: Inquiry, address: str) -> Fault | None:
-    """Return a line that has the service listen on an address that stays with the node where it runs."""
-    incident, node = inquiry.incident, inquiry.node
-    own, good = (network_at(incident, each, None) for each in (node, inquiry.peers[0]))
-    if own is None or good is None or own.holds(address) or not good.holds(address):
-        return None
-    if any(ip_of(other) == ip_of(address) for _, other in addresses(incident)):
-        return None
-    needed = {need.thing for need in needs_of(incident, node, inquiry.resource, "file", "required")}
-    lines = (line for path, file in config_files(incident, node).items() if path in needed for line in file.lines)
-    used = next((line for line in lines if has_name(line.text, address) and _LISTENS.search(line.text)), None)
-    if used is None:
-        return None
-    words = {"path": used.path, "node": node, "peer": inquiry.peers[0], "address": address}
-    fact = Phrase("{path} on {node} has the service listen on {address}, which only {peer} has.", **words)
-    step = Phrase("In {path} on {node}, replace {address} with the address of the service or of that node.", **words)
-    return inquiry.risk("other-setting", address, inquiry.fact(fact, used.source), step)
 
 
 def _interface(inquiry: Inquiry, node: str) -> Interface | None:
@@ -111,11 +90,13 @@ def _link(inquiry: Inquiry) -> Fault | None:
 
 def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     """Return the process that has a port on the node on which the service listens elsewhere."""
+    configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
+    usable = {wanted.address, *(need.word(0).partition(":")[0] for need in configured)}
     holders = (
         row
         for row in listeners_on(inquiry.incident, inquiry.node)
         if (row.port, row.protocol) == (wanted.port, wanted.protocol)
-        and (row.address == wanted.address or is_on_all_addresses(row) or is_on_all_addresses(wanted))
+        and (row.address in usable or is_on_all_addresses(row) or is_on_all_addresses(wanted))
     )
     if (holder := next(holders, None)) is None:
         return None
@@ -123,17 +104,28 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
     fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
     fix = free_port(inquiry, holder, process if holder.pid else Phrase("that process"))
-    # The cluster may stop a resource of its own first, and the same program may be the service itself.
+    # The cluster may stop a resource of its own first.
     processes = (
         need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
     )
     is_known = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
     is_foreign = (
-        is_known and holder.process not in (None, wanted.process, "systemd") and str(holder.pid) not in processes
+        is_known
+        and holder.process is not None
+        and not _is_own_socket(inquiry, holder)
+        and str(holder.pid) not in processes
     )
-    rc = OcfRc.UNKNOWN_ERROR if is_foreign and holder.address == wanted.address and wanted.protocol == "tcp" else None
+    rc = (
+        OcfRc.UNKNOWN_ERROR if is_foreign and holder.address.startswith("[") == wanted.address.startswith("[") else None
+    )
     part = inquiry.fact(fact, holder.source, wanted.source)
     return Fault(Bearing.NEARBY, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
+
+
+def _is_own_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
+    """Say whether systemd may hold a port for the service itself."""
+    unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
+    return holder.pid == 1 and bool(unit.words("TriggeredBy"))
 
 
 def _rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
@@ -166,16 +158,3 @@ def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
     fix = (Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES)
     differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
     return inquiry.risk("firewall", rule.name, differs, *fix)
-
-
-def _other_address(inquiry: Inquiry, name: str) -> Fault | None:
-    own, good = (host_entry(inquiry.incident, node, name) for node in (inquiry.node, inquiry.peers[0]))
-    if own is None or good is None or own.address == good.address or name == "localhost":
-        return None
-    network = network_at(inquiry.incident, inquiry.node, None)
-    if ip_of(own.address) is None or (network and network.holds(own.address) and not own.address.startswith("127.")):
-        return None  # a name for each node's own address
-    words = {"name": name, "own": own.address, "good": good.address, "node": inquiry.node, "peer": inquiry.peers[0]}
-    differs = Phrase("/etc/hosts gives {name} the address {own} on {node}, and {good} on {peer}.", **words)
-    fix = (Phrase("Correct /etc/hosts on {node}. Then check:", **words), networking.ADDRESSES_OF_NAME.given(name=name))
-    return inquiry.risk("other-setting", name, inquiry.difference(differs, own.source, good.source), *fix)

@@ -1,0 +1,102 @@
+"""An audit in a terminal without --all: six lines for a problem, and ten for a cluster that has none."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.audit_result import Audit, Holds, Problem, Scenario
+from ha_report.incident.check_result import Level
+from ha_report.incident.grouping import grouped
+from ha_report.incident.phrases import listed, some
+from ha_report.translation import Phrase
+from reports.audit import words
+from reports.remedy_steps import RemedyStep, remedy_steps
+from reports.terminal_finding import command_line, place_of
+from reports.terminal_style import Terminal, columns
+
+PROBLEM_LINES, HEALTHY_LINES = 6, 10
+_MOST_SUMMARY_LINES = 24  # below the problems
+
+
+def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
+    """Return the verdict, the problems, and as much of the rest as fits."""
+    problems = [problem for problem in audit.problems if problem.level is not Level.ADVICE]
+    lines = terminal.wrapped(words.headline(audit), style=words.headline_style(audit))
+    for problem in problems:
+        lines += ["", *_problem_lines(audit, problem, terminal)]
+    if problems:
+        lines.append("")
+    refusals = words.trials_not_made(audit)
+    for text in filter(None, (words.not_checked(audit), *refusals, *audit.notes, words.untried(audit))):
+        lines += terminal.wrapped(text, "", "  ")
+    last = Phrase.joined((words.counts(audit), words.passed(audit), Phrase("--all shows the details.")))
+    footer = terminal.wrapped(last, "", "  ", "soft")
+    room = _MOST_SUMMARY_LINES if problems else HEALTHY_LINES - len(lines) - len(footer)
+    for text in _summary(audit):
+        paragraph = terminal.wrapped(text, "", "  ")
+        if len(paragraph) <= min(room, PROBLEM_LINES):
+            lines += paragraph
+            room -= len(paragraph)
+    return lines + footer
+
+
+def _summary(audit: Audit) -> Iterator[str]:
+    """Yield what is no alarm, the most useful first."""
+    losses = [row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, Level.ADVICE)]
+    if audit.differences:
+        yield words.differences(some(audit.differences))
+    yield from map(_loss, losses[:1])
+    for problem in audit.of_level(Level.ADVICE):
+        yield Phrase.joined((words.title(problem), f"[{problem.rule}]"))
+    for problem in audit.accepted:
+        yield Phrase("Accepted: {problem} ({reason})", problem=problem.sentence, reason=problem.accepted)
+    yield from map(_loss, losses[1:])
+
+
+def _loss(scenario: Scenario) -> str:
+    """Return where the services go; those with the same ending are counted."""
+    sentences = [row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is Holds.NOT_KNOWN]
+    for ending, fates in grouped(scenario.fates, words.ending).items():
+        subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
+        sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))
+    return Phrase("{label}: {text}", label=words.condition(scenario), text=Phrase.joined(sentences))
+
+
+def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[str]:
+    """Return the whole title, then the reason, steps and the place of the proof while there is room."""
+    lines = terminal.wrapped(
+        Phrase.joined((words.title(problem), f"[{problem.rule}]")), "", "  ", words.STYLES[problem.level]
+    )
+    why, room = terminal.wrapped(problem.why, "  "), max(PROBLEM_LINES - len(lines), 2)
+    if len(why) > room:
+        return [*lines, *why[: room - 1], why[room - 1][:-4].rsplit(" ", 1)[0] + " ..."]
+    steps = [_step_lines(step, terminal) for step in remedy_steps(problem.fix, audit.nodes, problem.place)]
+    # The title of a check has the fact, so its general reason gives way to the fix.
+    gives_way = not problem.scenarios and steps and room - len(why) < len(steps[0]) <= room
+    return _with_steps(lines if gives_way else lines + why, steps, problem, terminal)
+
+
+def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:
+    for whole in steps:  # no command without its warning, or without the steps before it
+        if len(lines) + len(whole) > PROBLEM_LINES:
+            return [
+                *lines,
+                *terminal.wrapped(Phrase("--all shows the whole fix."), "  ", style="soft")[
+                    : max(PROBLEM_LINES - len(lines), 0)
+                ],
+            ]
+        lines += whole
+    proof = terminal.wrapped(
+        Phrase("Proof: {places}", places=listed(map(place_of, problem.proof[:2]))), "  ", style="soft"
+    )
+    return lines + proof if problem.proof and len(lines) + len(proof) <= PROBLEM_LINES else lines
+
+
+def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
+    """Return a step, with the machine and effect of each command as a comment of the shell."""
+    lines = terminal.wrapped(step.sentence or "", "  ")
+    for command in step.commands:
+        shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []
+        label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.marks_in_line)))
+        comment = terminal.paint(label, "soft" if command.effect in (None, "reads") else "warning")
+        line = f"  {command_line(command, terminal)}"
+        lines += [line + comment] if columns(line + label) <= terminal.width else [comment, line]
+    return lines
