@@ -142,7 +142,7 @@ def _chosen(path: Path, into: Path, limits: Limits, *, whole: bool) -> tuple[Unp
         shutil.rmtree(into)
         return unpack(path, into, limits), Counter()
     if needed := {
-        target for link, target in archive.dangling.items() if choice.leaves(target) and not choice.leaves(link)
+        target for link, target in archive.dangling.items() if choice.leaves(target) and choice.follows(link)
     }:
         shutil.rmtree(into)
         choice = MemberChoice(needed)
@@ -150,9 +150,15 @@ def _chosen(path: Path, into: Path, limits: Limits, *, whole: bool) -> tuple[Unp
     # Links that came before the layout showed are refused if what they lead to was left.
     links = (member for member in archive.refused if member.name.removeprefix("./") in archive.dangling)
     unrelated = {member for member in links if not choice.wants(member.name.removeprefix("./"))}
+    unrelated |= {member for member in archive.refused if _is_unit_alias(member.name, archive, choice)}
     archive.refused = [member for member in archive.refused if member not in unrelated]
     top = "" if archive.root == into.resolve() else f"{archive.root.name}/"
     return archive, Counter({name.removeprefix(top): count for name, count in choice.unopened.items()})
+
+
+def _is_unit_alias(member: str, archive: Unpacked, choice: MemberChoice) -> bool:
+    path = member.removeprefix("./")
+    return path in archive.dangling and not choice.follows(path)
 
 
 def _limit_at(count: int, depth: int) -> str | None:

@@ -12,7 +12,7 @@ from pathlib import Path
 from stat import S_ISREG
 from typing import NamedTuple
 
-from parsers.layouts import BY_CONTENT, LAYOUTS, UNRELATED, Layout, layout_of
+from parsers.layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
 
 _DEEPEST = 8  # folders of an archive, one in the other, in which a bundle is looked for
 
@@ -61,7 +61,8 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     root = source.resolve()
     for path, bundles in _walk(source):
         kinds = [bundle.kind_of(path) for bundle in bundles]
-        if UNRELATED not in kinds:
+        is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
+        if UNRELATED not in kinds and not is_unit_alias:
             found = _found(source / path, str(Path(name, path)), root, seen)
             yield found._replace(kind=kinds[-1] if kinds else BY_CONTENT, bundles=bundles)
         elif unopened is not None:
@@ -128,6 +129,11 @@ class MemberChoice:
         """Return whether a file is unrelated, by all that is known of the archive now."""
         bundle = self._bundle_of(path)
         return bundle is not None and bundle.kind_of(path) == UNRELATED
+
+    def follows(self, link: str) -> bool:
+        """Return whether what a link leads to is needed."""
+        bundle = self._bundle_of(link)
+        return bundle is None or bundle.kind_of(link) not in (UNRELATED, UNITS)
 
     def was_right(self, unpacked: Path) -> bool:
         """Return whether the folders in `unpacked` have the layouts that were guessed."""

@@ -16,7 +16,7 @@ from parsers.logs.alignment import Alignment, alignments
 from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.clock_changes import HOUR, ClockChange, SecondPass, changes_between, jumps
 from parsers.logs.year_and_zone import Clues, DatedLog, Dating
-from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_in_first_lines, years_of
+from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_beside_lines, year_in_first_lines, years_of
 
 _LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
 _QUARTER_US = QUARTER_S * SECOND
@@ -81,6 +81,8 @@ class BundleDates:
         if not any(dated.file.clues.dates or (dated.quoted and dated.quoted.is_exact) for dated in self.files):
             for dated in self._logs:
                 dated.quoted = year_in_first_lines(dated.file.head) or dated.quoted
+                if dated.quoted is None and dated.file.log:
+                    dated.quoted = year_beside_lines(dated.file.log, dated.file.head)
         for dated in self.files:
             file = dated.file
             if dated.quoted and file.log and (latest_us := latest_undated(file.log)) is not None:

@@ -16,9 +16,9 @@ from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snaps
 from ha_report.incident.system_facts import SystemFacts
 from ha_report.placement.cluster_model import Moment
 from parsers.configuration import cib_tree
-from parsers.layouts import UNRELATED, kind_of_section
+from parsers.layouts import UNITS, UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
-from parsers.readers import READERS, SYSTEM_READERS, UNITS, WITH_TIMES, pasted_outputs, reader_of
+from parsers.readers import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -185,7 +185,7 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     for snapshot in document.snapshots:
         entry.events += len(snapshot.operations) + len(snapshot.fencings)
         entry.first_time_us = entry.first_time_us or snapshot.time_us
-        entry.last_time_us = entry.last_time_us or snapshot.time_us
+        entry.last_time_us = max(filter(None, (entry.last_time_us, snapshot.time_us)), default=None)
         readings.records += snapshot.operations
         if snapshot.format == "cib":
             readings.cibs[entry.path] = partial(cib_tree.read, path)

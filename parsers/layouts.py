@@ -24,6 +24,7 @@ SECTIONS = "sections"  # outputs of commands below headings, without a log
 HOST = "hostname"
 UNAME, UTC_DATE = "uname", "date-utc"  # their times say nothing of the node's zone
 UNRELATED = "unrelated"  # not about the cluster, and not opened
+UNITS = "system-units"  # a link among these files is an alias or a mask, and is not followed
 NO_FORMATS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
 
 Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
@@ -55,6 +56,10 @@ _SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rab
 _CONFIGURED = r"apache2|bind|haproxy|httpd|my|my\.cnf\.d|mysql|named|nginx|postfix|postgresql|redis|samba|squid"
 # Outputs that consist of messages, often without a time: of the kernel, of daemons, and of the scheduler on the CIB.
 _WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
+_ROTATED = r"(?:[-.]\d[^/]*)?"
+_BOOT_UNITS = (
+    r"systemd-|dbus|dracut-|initrd-|plymouth|sssd|[^/]*getty"  # most of a machine's units; no cluster runs them
+)
 _SOS: Rows = (
     (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
     (r"proc/net/bonding/[^/]+", "system-bonds"),
@@ -75,7 +80,8 @@ _SOS: Rows = (
     (r"sos_commands/networking/ip_(?:-s_-s_)?neigh_show", "ip-neigh"),
     (r"sos_commands/networking/ifconfig_-a", "ifconfig"),
     (r"netstat|sos_commands/networking/(?:netstat_.*-neopa|ss_-peaonmi)", "sockets"),
-    (r"sos_commands/(?:firewall_tables|firewalld|networking)/(?:nft_(?:-a_)?list_ruleset|iptables-save)", "firewall"),
+    (r"sos_commands/(?:firewall_tables|firewalld|networking)/(?:nft_(?:-a_)?list_ruleset|iptables-save|iptables_-vnxL)", "firewall"),
+    (r"sos_commands/firewalld/firewall-cmd_--list-all-zones", "firewalld-zones"),
     (r"df|sos_commands/filesys/df_-al.*", "disks"),
     (r"lsof|sos_commands/(?:filesys|process)/lsof_.*(?:-P|-c)", "open-files"),
     (r"ps|pstree|sos_commands/process/(?:ps_auxwwwm?|pstree.*)", "processes"),
@@ -87,14 +93,15 @@ _SOS: Rows = (
     (r"etc/lvm/lvm(?:local)?\.conf", "system-lvm"),
     (r"sos_commands/systemd/systemctl_list-unit-files", "system-unit-files"),
     (r"sos_commands/(?:logs|postgresql|libvirt)/ls_-\w*R\w*_.*", "system-listing"),
-    (r"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history)(?:\.1)?", "system-package-log"),
-    (r"var/log/(?:auth\.log|secure)(?:[-.]\d[^/]*)?", "system-sudo-log"),
-    (r"sos_commands/systemd/systemctl_show_service_--all|etc/systemd/system/[^/]+\.service\.d/[^/]+\.conf", "system-units"),
+    (rf"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history){_ROTATED}", "system-package-log"),
+    (rf"var/log/(?:auth\.log|secure){_ROTATED}", "system-sudo-log"),
+    (r"sos_commands/systemd/systemctl_show_service_--all", UNITS),
+    (rf"(?:etc|run|(?:usr/)?lib)/systemd/system/(?!{_BOOT_UNITS})(?:[^/]+\.service|[^/]*service\.d/[^/]+\.conf)", UNITS),
     (r"sos_commands/systemd/journalctl_--list-boots", "system-boots"),
     (r"sos_commands/(?:selinux/sestatus|apparmor/apparmor_status)", "system-security"),
-    (r"var/log/audit/audit\.log(?:\.1)?", "system-denials"),
+    (r"var/log/audit/audit\.log(?:\.1)?|sos_commands/(?:auditd|selinux)/ausearch_.*", "system-denials"),
     (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
-    (r"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?", "system-jobs"),
+    (rf"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?{_ROTATED}", "system-jobs"),
     (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
@@ -111,7 +118,7 @@ _SOS: Rows = (
 )  # fmt: skip
 
 _OTHER_TOPICS = (
-    "bpf|cimom|cron|dbus|dhcp|docker|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
+    "bpf|cimom|cron|dbus|dhcp|docker|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
     "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|sar|security-[a-z]+"
     "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|transactional-update|tuned|udev|x|y2log"
 )
@@ -121,6 +128,7 @@ _SUPPORTCONFIG: Rows = (
         SECTIONS,
     ),
     (r"(?:crash|dns|email|samba|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
+    (r"etc\.txt", UNITS),  # has their drop-ins
     (r"pam\.txt", "system-passwd"),
     (r"sar/sar\d+", "system-sar"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
@@ -162,9 +170,9 @@ _SECTIONS: Rows = (
     (r"sbd -d \S+ (?:list|dump)", "sbd-slots"),
     (r"(?:cat )?/proc/drbd", "drbd"),
     (r"drbdadm dump|/etc/drbd\.(?:conf|d/[^/]+\.(?:conf|res))", "drbd.conf"),
-    (r"systemctl show '[^']+\.service'.*", "system-units"),
+    (r"systemctl (?:show|cat) '[^']+\.service'.*", UNITS),
     (r"sestatus|aa-status", "system-security"),
-    (r"/var/log/audit/audit\.log(?: - Last \d+ Lines)?", "system-denials"),
+    (r"/var/log/audit/audit\.log(?: - Last \d+ Lines)?|ausearch .*", "system-denials"),
     (r"systemctl status (?:pacemaker|corosync|sbd)\b.*", "units"),
     (r"rpm -q(?:a|a --last|a \| e?grep .*| \w.*)", "versions"),
     (r"ip (?:addr|-stats link)", "ip-addr"),
@@ -174,6 +182,7 @@ _SECTIONS: Rows = (
     (r"ping .*", "ping"),
     (r"ss -nap|netstat -nlp", "sockets"),
     (r"iptables-save -t filter|nft list table .*", "firewall"),
+    (r"firewall-cmd --list-all-zones", "firewalld-zones"),
     (r"df -(?:hT?|i)", "disks"),
     (r"lsof .*", "open-files"),
     (r"ps axwwo .*", "processes"),

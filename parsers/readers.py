@@ -6,10 +6,10 @@ from typing import Any
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts
+from parsers.layouts import UNITS
 from parsers.recognise import TEXTS, formats_in
 
 PACKAGE_LOG = "system-package-log"
-UNITS = "system-units"
 TITLE = b"# ha-report: "  # and the name of the format, in the first line of a file that our collector wrote
 READERS = {row.format: row.reader for row in TEXTS}
 # Of files on a node's system.  Few can be told by their content: the layout of a bundle names them, or their TITLE.
@@ -40,9 +40,9 @@ SYSTEM_READERS = {
     **dict.fromkeys(("system-bonds", "system-sar", "system-jobs"), ""),
 }
 # The readers of these also take the node's time.
-WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash")
+WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
 # These outputs also count where they stand in a log, or below an output of another format.
-_PASTED = ("open-files", "processes", "sbd-settings", "units")
+_PASTED = ("drbd", "open-files", "processes", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 # The title, or how the log of a package manager begins.

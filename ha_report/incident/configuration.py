@@ -267,6 +267,14 @@ class BlockingRule(NamedTuple):
     source: Source
 
 
+class ClosedFirewall(NamedTuple):
+    """A firewall that drops or rejects the incoming packets that no rule accepts."""
+
+    open_udp_ports: tuple[range, ...]  # that some rule may accept
+    source: Source
+    is_firewalld: bool
+
+
 class FileSystem(NamedTuple):
     """How full a mounted file system is."""
 
@@ -321,6 +329,12 @@ class DrbdConnection(NamedTuple):
     disk: str | None  # of this node: "UpToDate", "Outdated", "Inconsistent", ...
     source: Source
     host: str | None = None  # in the shell's prompt
+    peer: str | None = None  # only DRBD 9 names it
+    peer_disk: str | None = None  # like `disk`, that of the worst volume; None for a node that is diskless by design
+    synced_percent: int | None = None  # while one of them is being synchronized
+    has_quorum: bool = True
+    disk_source: Source | None = None
+    peer_disk_source: Source | None = None
 
 
 class DrbdResource(NamedTuple):
@@ -357,4 +371,5 @@ class MachineFacts(NamedTuple):
     watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
     drbd_resources: tuple[DrbdResource, ...] = ()
     firewall_rules: tuple[Setting, ...] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
+    closed_firewalls: tuple[ClosedFirewall, ...] = ()
     undecoded: tuple[Source, ...] = ()

@@ -56,7 +56,16 @@ def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configur
     """Return the same with their times.  Those of nodes on which no cluster runs come last, as these miss all changes."""
     stopped = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
     files = sorted(incident.facts, key=lambda file: file.node not in stopped)
-    return [(file.time_us, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
+    found = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
+    # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
+    unfit = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
+    unfit |= {file.path for file in incident.inputs if file.skipped or file.node in stopped}
+    cibs = (
+        place for place, (file, facts) in enumerate(found) if facts.source_format == "cib" and file.file not in unfit
+    )
+    if found and found[0][1].source_format != "cib":
+        found.insert(0, found.pop(next(cibs, 0)))
+    return [(file.time_us, facts) for file, facts in found]
 
 
 def _current_configurations(incident: Incident) -> Iterator[Configuration]:

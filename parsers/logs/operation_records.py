@@ -1,6 +1,6 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
-from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
+from ha_report.incident.model import COMPLETE, TIMED_OUT, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
 from parsers.logs.formats import Stamp
 from parsers.logs.headers import parse_stamp
@@ -93,6 +93,8 @@ def rc_of(groups: dict[str, str]) -> int | None:
     """Return the return code in a message, which may be a number or a name."""
     if "rc" in groups:
         return int(groups["rc"])
+    if groups.get("status") == "Not installed":
+        return int(OcfRc.NOT_INSTALLED)
     return RC_OF_TEXT.get(groups.get("rc_text", "").lower())
 
 

@@ -9,6 +9,7 @@ from parsers.logs.clock import DAY, add_years, in_nearest_year, timed_lines, yea
 from parsers.logs.parsed_log import ParsedLog
 from parsers.text.dates import latest_date
 
+_NEARBY = 7 * DAY
 _AUDIT = when_used(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
 
 
@@ -53,6 +54,17 @@ def year_in_first_lines(head: str) -> QuotedYear | None:
         if date_us and abs(in_nearest_year(moment.time_us, date_us) - date_us) <= DAY:
             return _year_of(moment.time_us, date_us)
     return None
+
+
+def year_beside_lines(log: ParsedLog, head: str) -> QuotedYear | None:
+    """Return the year by a date in the same text, such as the output of `date`, if it is within days of the last line."""
+    latest_us = latest_undated(log)
+    if latest_us is None or log.input.bytes > len(head.encode()):  # a long log is no paste
+        return None
+    date_us = latest_date(head)
+    if date_us is None or abs(in_nearest_year(latest_us, date_us) - date_us) > _NEARBY:
+        return None
+    return QuotedYear(years_to_add(latest_us, date_us + _NEARBY), is_exact=True)
 
 
 def latest_undated(log: ParsedLog) -> int | None:

@@ -1,4 +1,4 @@
-"""Reads the connections of DRBD (/proc/drbd of DRBD 8, `drbdadm status` of DRBD 9), and drbd.conf with the files of drbd.d.
+"""Reads the connections of DRBD (/proc/drbd of DRBD 8, `drbdadm status` and `drbdsetup status` of DRBD 9), and drbd.conf with the files of drbd.d.
 
 Sources: drbd_seq_show() of DRBD 8; resource_status() of user/v9/drbdsetup.c in drbd-utils, which leaves out what is normal;
 drbd.conf(5) of DRBD 8 and 9.
@@ -12,10 +12,13 @@ from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
 
-_PROC = when_used(r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/\S+)?")
+_PROC = when_used(
+    r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
+)
 _RESOURCE = when_used(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
-_DISK = when_used(r"^\s+(?:volume:\d+ )?(?:minor:\d+ )?disk:(?P<disk>\w+)")
-_PEER = when_used(r"^\s+[^\s:]+ (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
+_PEER = when_used(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
+_FIELD = when_used(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum):(\w+)")
+_PROGRESS = when_used(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
 _PIECE = when_used(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
 _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
@@ -25,21 +28,44 @@ def read_state(lines: Sequence[str], file: str) -> MachineFacts:
     return MachineFacts(drbd_connections=tuple(_connections(lines, file)))
 
 
-def _connections(lines: Sequence[str], file: str) -> Iterator[DrbdConnection]:
-    name, role, disk, host = "", None, None, None
+def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
+    """Return a row for each peer.  DRBD 9 prints a resource, its volumes, and then each peer with its volumes."""
+    rows: list[DrbdConnection] = []  # a resource has a row without a state, from which those of its peers are made
+    resource, host = None, None
     for number, line in enumerate(lines, start=1):
+        source = Source(file, number)
         if prompt := command_in(line.strip()):
             host = prompt.host
         elif match := _PROC.match(line):
-            yield DrbdConnection(
-                f"drbd{match['device']}", match["state"], match["role"], match["disk"], Source(file, number), host
-            )
+            row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source, host)
+            rows.append(row._replace(peer_disk=match["peer_disk"]))
         elif match := _RESOURCE.match(line):
-            name, role, disk = match["name"], match["role"], None
-        elif name and (match := _DISK.match(line)):
-            disk = disk or match["disk"]
-        elif name and (match := _PEER.match(line)):
-            yield DrbdConnection(name, match["state"] or "Connected", role, disk, Source(file, number), host)
+            resource = len(rows)
+            rows.append(DrbdConnection(match["name"], "", match["role"], None, source, host))
+        elif resource is not None and (match := _PEER.match(line)):
+            peer = None if match["name"] == "peer" else match["name"]  # as DRBD 8.4 calls it
+            rows.append(rows[resource]._replace(state=match["state"] or "Connected", source=source, peer=peer))
+        elif rows and line[:1].isspace():
+            rows[-1] = _with_volume(rows[-1], line, source)
+    return [row for row in rows if row.state]
+
+
+def _with_volume(row: DrbdConnection, line: str, source: Source) -> DrbdConnection:
+    """Add a line about a volume.  On a terminal only the colour tells a client from a lost disk, so that needs client:no."""
+    for name, value in _FIELD.findall(line):
+        state = None if value in ("Diskless", "yes") else "Diskless" if value == "no" else value
+        if name == "quorum" and value == "no":
+            row = row._replace(has_quorum=False)
+        elif _replaces(name, row.disk):
+            row = row._replace(disk=state, disk_source=source)
+        elif name.startswith("peer-") and _replaces(name.removeprefix("peer-"), row.peer_disk):
+            row = row._replace(peer_disk=state, peer_disk_source=source)
+    progress = _PROGRESS.search(line)
+    return row._replace(synced_percent=int(progress[1])) if progress else row
+
+
+def _replaces(field: str, known_state: str | None) -> bool:
+    return (field, known_state) in (("disk", None), ("disk", "UpToDate"), ("client", None))
 
 
 def read_conf(lines: Sequence[str], file: str) -> MachineFacts:

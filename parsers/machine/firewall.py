@@ -1,6 +1,6 @@
-"""Reads the rules of a firewall that block UDP ports or hosts: `nft list ruleset`, `iptables-save` and `iptables -S`.
+"""Reads the rules of a firewall: `nft list ruleset`, `iptables-save`, `iptables -S`, `iptables -vnxL` and firewalld's zones.
 
-Rules with any other condition are left out: it is not known whether they apply to the cluster's packets.
+A rule counts as blocking if it names only UDP ports or a host: of others it is not known whether they apply to the cluster.
 Sources: nft(8), iptables(8), iptables-extensions(8).
 """
 
@@ -10,38 +10,73 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import BlockingRule, MachineFacts
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
+from parsers.machine.firewall_defaults import closed_tables, closed_zones
 
+_LONGEST = 2000  # characters of a line
 _PORTS = r"(?P<first>\d{1,5})(?:[-:](?P<last>\d{1,5}))?"
 _ADDRESS = r"(?P<address>[0-9a-f.:]{3,45})"
 _RULES = (
+    when_used(rf"(?:ip6? [sd]addr {_ADDRESS} )?(?:udp [sd]port {_PORTS} )?(?:drop|reject\b.*)"),
     when_used(
-        rf"(?:ip6? [sd]addr {_ADDRESS} )?(?:udp [sd]port {_PORTS} )?(?:counter packets \d+ bytes \d+ )?(?:drop|reject\b.*)"
-    ),
-    when_used(
-        rf"-A (?:INPUT|OUTPUT) (?:-[sd] {_ADDRESS}/(?:32|128) )?(?:-p udp (?:-m \w+ --[sd]ports? {_PORTS} )?)?-j (?:DROP|REJECT\b.*)"
+        rf"-A (?:INPUT|OUTPUT) (?:-[sd] {_ADDRESS}(?:/32|/128)? )?(?:-p udp (?:-m \w+ --[sd]ports? {_PORTS} )?)?-j (?:DROP|REJECT\b.*)"
     ),
 )
 _VERDICT = when_used(r"\b(?:accept|drop|reject|ACCEPT|DROP|REJECT)\b")
-_COUNTERS = when_used(r"counter packets \d+ bytes \d+ | ?\[\d+:\d+\]")
+_ANNOTATIONS = when_used(r'counter packets \d+ bytes \d+ | ?\[\d+:\d+\]| # (?:handle \d+|progname ).*| comment "[^"]*"')
 _POLICY = when_used(r"hook input .*policy drop|^(?::|-P )INPUT DROP|^(?:-A INPUT -j )?(?i:drop|reject)\b")
+_LISTED_CHAIN = when_used(r"Chain (\S+) \((?:policy (\w+))?")
+# Packets, bytes, target, protocol, options, interfaces in and out, source, destination, and further conditions.
+_LISTED_RULE = when_used(r"\d+\w? +\d+\w? +(\S+) +(\S+) +(?:-- +)?(\S+) +(\S+) +(\S+) +(\S+) *(.*)")
+_LISTED_PORTS = when_used(r"(udp|tcp|multiport) ([sd])p(?:ts?:|orts )")
+_PROTOCOLS = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp"}
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the rules that block the cluster's packets, and the texts of all that decide on any."""
-    return MachineFacts(blocking_rules=tuple(_rules(lines, file)), firewall_rules=tuple(_verdicts(lines, file)))
+    """Return the rules that block the cluster's packets, the texts of all that decide on any, and what is closed by default."""
+    rules = list(_in_saved_form([_ANNOTATIONS.sub("", line[:_LONGEST]).strip() for line in lines]))
+    return MachineFacts(
+        blocking_rules=tuple(_blocking(rules, file)),
+        firewall_rules=tuple(_verdicts(rules, file)),
+        closed_firewalls=tuple(closed_tables(rules, file)),
+    )
 
 
-def _verdicts(lines: Sequence[str], file: str) -> Iterator[Setting]:
-    for number, line in enumerate(lines, start=1):
-        if verdict := _VERDICT.search(line):
-            text = _COUNTERS.sub("", line).strip()
+def read_zones(lines: Sequence[str], file: str) -> MachineFacts:
+    """Return what `firewall-cmd --list-all` or `--list-all-zones` shows as closed."""
+    return MachineFacts(closed_firewalls=tuple(closed_zones(lines, file)))
+
+
+def _in_saved_form(lines: Sequence[str]) -> Iterator[str]:
+    """Yield the lines, those of `iptables -vnxL` as `iptables -S` has them."""
+    chain = None
+    for line in lines:
+        if heading := _LISTED_CHAIN.match(line):
+            chain = heading[1]
+            yield f"-P {chain} {heading[2]}" if heading[2] else f"-N {chain}"
+        elif chain and (listed := _LISTED_RULE.fullmatch(line)):
+            yield _saved_rule(chain, listed.groups())
+        else:
+            yield line
+
+
+def _saved_rule(chain: str, columns: Sequence[str]) -> str:
+    target, protocol, inward, outward, source, destination, rest = columns
+    options = {"-s": source, "-d": destination, "-i": inward, "-o": outward, "-p": _PROTOCOLS.get(protocol, protocol)}
+    conditions = [f"{name} {value}" for name, value in options.items() if value not in ("*", "all", "0.0.0.0/0")]
+    further = _LISTED_PORTS.sub(r"-m \1 --\2port ", rest.partition("reject-with")[0])
+    return " ".join(["-A", chain, *conditions, *further.split(), "-j", target])
+
+
+def _verdicts(rules: Sequence[str], file: str) -> Iterator[Setting]:
+    for number, text in enumerate(rules, start=1):
+        if verdict := _VERDICT.search(text):
             kind = "accept" if verdict[0].lower() == "accept" else "policy" if _POLICY.search(text) else "block"
             yield Setting(text, kind, Source(file, number))
 
 
-def _rules(lines: Sequence[str], file: str) -> Iterator[BlockingRule]:
-    for number, line in enumerate(lines, start=1):
-        rule = next(filter(None, (pattern.fullmatch(line.strip()) for pattern in _RULES)), None)
+def _blocking(rules: Sequence[str], file: str) -> Iterator[BlockingRule]:
+    for number, text in enumerate(rules, start=1):
+        rule = next(filter(None, (pattern.fullmatch(text) for pattern in _RULES)), None)
         if rule and (rule["first"] or rule["address"]):
             ports = range(int(rule["first"]), int(rule["last"] or rule["first"]) + 1) if rule["first"] else None
             yield BlockingRule(ports, rule["address"], Source(file, number))

@@ -43,9 +43,10 @@ FRIENDLY_SHAPE = when_used(
     r"(?:returned '(?P<text>[^']*)'|could not be executed \((?P<status>[^():]*))(?P<rest>.*)"
 )
 _FRIENDLY_TIMED = when_used(rf"(?P<remark>.*) at (?P<time>{_DATE})(?: after (?P<after>{_DURATION}))?(?![\w.]).*")
-# A terminal may show no more than the beginning of the time: "at Mon Nov 23 02:>".  People write "..." for it.
+# A terminal may show no more than the beginning of the time: "at Mon Nov 23 02:>".  People replace or translate it.
 _FRIENDLY_UNTIMED = when_used(
-    rf"(?P<remark>.*?)(?: after (?P<after>{_DURATION})| at \w{{3}}(?: \w{{3}}[\w: ]{{0,20}})?[>$]?| at?[>$]| (?:\.\.\.|…)(?: .*)?)?"
+    rf"(?P<remark>.*?)(?: after (?P<after>{_DURATION})| at \w{{3}}(?: \w{{3}}[\w: ]{{0,20}})?[>$]?| at?[>$]"
+    r"|(?: at)? (?:\.\.\.|…)(?: .*)?|(?:^|(?<=[)'])) at [^()']{1,60})?"
 )
 # The exit reason after the result.  A bracket that is closed here was opened before the status; "because" is 2.1.2's.
 _FRIENDLY_REASON = when_used(r"(?: \((?P<reason>.*)\)|: (?P<status_reason>.*)\)|\))?(?: because '(?P<because>.*)')?")

@@ -41,6 +41,7 @@ class SnapshotReader:
     def __init__(self, file: str, zone: tzinfo) -> None:
         self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, Header()
         self.earlier: list[Snapshot] = []  # nodes in the outputs before the last one
+        self.newest: Snapshot | None = None  # of those outputs, by the time that they state
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
         self._section: Section | None = None  # None: no line of crm_mon yet
         self._node: str | None = None  # in the heading above the present line
@@ -94,7 +95,7 @@ class SnapshotReader:
             self._section = Section.HEADER
 
     def _begin_snapshot(self) -> None:
-        """Discard the state read so far: another output follows, and the last one is the latest."""
+        """Set the state read so far aside, as another output follows."""
         self._section = Section.HEADER
         snapshot = self.snapshot
         if snapshot.nodes or snapshot.resources:
@@ -102,6 +103,8 @@ class SnapshotReader:
             self.earlier.append(
                 Snapshot(snapshot.file, FORMAT, self.header.time_us, self.header.facts(), nodes=snapshot.nodes)
             )
+            if self.header.time_us and self.header.time_us >= (self.newest.time_us or 0 if self.newest else 0):
+                self.newest = _completed(self)
             self.snapshot = Snapshot(
                 snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
             )
@@ -239,18 +242,24 @@ class SnapshotReader:
 
 
 def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
-    """Return the last snapshot in the lines; times without a zone are in `zone`."""
+    """Return the newest snapshot in the lines; times without a zone are in `zone`."""
     return read_all(lines, file, zone)[-1]
 
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
-    """Return the last snapshot in the lines, after those in which another node contradicts it."""
+    """Return the newest snapshot in the lines, after those in which another node contradicts it."""
     reader = SnapshotReader(file, zone)
     printed = restored(lines)
     position = 0
     while position < len(printed):
         position += reader.take(printed, position)
     last = _completed(reader)
+    last.is_cut_off = reader.is_cut_off()
+    if reader.newest and last.time_us and last.time_us < (reader.newest.time_us or 0):
+        reader.earlier.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
+        last = reader.newest
+    last.resources = resources.without_duplicates(last.resources)
+    last.operations = with_history(last.operations, reader.history)
     return [*(snapshot for snapshot in reader.earlier if _contradicts(snapshot, last)), last]
 
 
@@ -271,12 +280,9 @@ def _completed(reader: SnapshotReader) -> Snapshot:
     snapshot = reader.snapshot
     snapshot.time_us = reader.header.time_us
     snapshot.cluster = reader.header.facts()
-    snapshot.is_cut_off = reader.is_cut_off()
     snapshot.nodes = [
         node._replace(roles=("DC", *node.roles)) if node.name == snapshot.cluster.dc else node
         for node in snapshot.nodes
     ]
-    snapshot.resources = resources.without_duplicates(snapshot.resources)
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
-    snapshot.operations = with_history(snapshot.operations, reader.history)
     return snapshot

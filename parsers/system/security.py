@@ -3,12 +3,15 @@
 Sources: sestatus(8), aa-status(8), and the kernel's list of profiles; the records of auditd's log.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Denial, Setting, SystemFacts
 from ha_report.times import SECOND
+from parsers.logs.headers import parse_stamp
+from parsers.system.local_times import NodeTime
 
 _MOST_DENIALS = 5000  # of a file, its last ones
 _LONGEST = 2000  # characters of a line
@@ -16,7 +19,11 @@ _SELINUX = when_used(r"(?:Current mode|SELinux status): +(enforcing|permissive|d
 _APPARMOR = when_used(r"apparmor module is (loaded|disabled)\.")
 _PROFILE = when_used(r"(\S.*) \((enforce|complain|kill|unconfined)\)")
 _HEADING = when_used(r"\d+ (?:profiles are in (\w+) mode|process).*")
-_RECORD = when_used(r"(?:node=\S+ )?type=(?:USER_)?AVC msg=audit\((\d{1,10})\.(\d{3}):\d+\): (.*)")
+# `ausearch -i` writes the local time in place of the seconds since 1970.
+_RECORD = when_used(
+    r"(?:node=\S+ )?type=(?:USER_)?AVC msg=audit\((?:(?P<epoch>\d{1,10})|(?P<month>\d\d)/(?P<day>\d\d)/(?:20)?(?P<year>\d\d)"
+    r" (?P<clock>\d\d:\d\d:\d\d))\.(?P<ms>\d{3}):\d+\) ?: .*"
+)
 _DENIED = when_used(r'avc: +denied|apparmor="DENIED"')
 
 
@@ -41,11 +48,17 @@ def _modes(lines: Sequence[str], file: str) -> Iterator[Setting]:
             yield Setting(f"AppArmor {match[1]}", match[2], source)
 
 
-def denials(lines: Sequence[str], file: str) -> SystemFacts:
+def denials(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the denials among the records of auditd."""
-    found = [
-        Denial(int(match[1]) * SECOND + int(match[2]) * 1000, match[0], Source(file, number))
-        for number, line in enumerate(lines, start=1)
-        if "AVC " in line and (match := _RECORD.match(line[:_LONGEST])) and _DENIED.search(match[3])
-    ]
+    found = []
+    for number, line in enumerate(lines, start=1):
+        record = _RECORD.match(line[:_LONGEST]) if "AVC " in line else None
+        if record and _DENIED.search(record[0]) and (second_us := _second_of(record, time)) is not None:
+            found.append(Denial(second_us + int(record["ms"]) * 1000, record[0], Source(file, number)))
     return SystemFacts(denials=tuple(found[-_MOST_DENIALS:]))
+
+
+def _second_of(record: re.Match[str], time: NodeTime) -> int | None:
+    if record["epoch"]:
+        return int(record["epoch"]) * SECOND
+    return time.instant(parse_stamp(f"20{record['year']}-{record['month']}-{record['day']} {record['clock']}"))

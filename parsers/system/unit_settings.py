@@ -16,21 +16,24 @@ _COMPARED = when_used(
     r"|Protect(?:System|Home)|Private(?:Tmp|Devices|Network)|(?:ReadOnly|ReadWrite|Inaccessible)(?:Paths|Directories)"
 )
 _FURTHER = (
-    r"Id|LoadState|LoadError|ActiveState|FragmentPath|Condition(?:Result|Timestamp)|Requi(?:res|site)|BindsTo|PartOf|After"
+    r"Id|Description|LoadState|LoadError|ActiveState|FragmentPath|Condition(?:Result|Timestamp)|Requi(?:res|site)|BindsTo|PartOf|After"
     r"|Conflicts|DynamicUser|(?:Working|Root|State|Runtime|Logs|Cache)Directory|PIDFile|EnvironmentFiles?|SyslogIdentifier"
     r"|Exec(?:Condition|StartPre|Start|StartPost|Stop)|(?:Watchdog|RuntimeMax)USec|LimitNOFILESoft|AmbientCapabilities"
 )
 _PROPERTY = when_used(rf"({_COMPARED.pattern}|{_FURTHER})=(.*)")
 _ASSIGNMENT = when_used(r"\s*([A-Z]\w*)\s*=\s*(.*)")
-_DROP_IN = when_used(r"/etc/systemd/system/[^/]+\.d/[^/]+\.conf$")
+_UNIT_FILE = when_used(
+    r"/(?:etc|run|(?:usr/)?lib)/systemd/(?:system|generator)[\w.]*/(?:[^/\s]+\.d/[^/]+\.conf|[^/\s]+\.service)$"
+)
+_SECTION = "#==[ "  # of supportconfig
 _HEADING = "==> "  # and the path, before each file that our collector prints
 _LONGEST = 4096  # characters of a line
 
 
 def read(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the properties of each unit, named as in "nginx.service Restart", and the assignments in their files."""
-    if drop_in := _DROP_IN.search(f"/{file}"):
-        return SystemFacts(unit_lines=tuple(_assignments(lines, file, 0, drop_in[0])))
+    if copied := _UNIT_FILE.search(f"/{file}"):
+        return SystemFacts(unit_lines=tuple(_assignments(lines, file, copied[0])))
     end = next((number for number, line in enumerate(lines) if line.startswith(_HEADING)), len(lines))
     compared: list[Setting] = []
     properties: list[Setting] = []
@@ -46,17 +49,33 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
     return SystemFacts(
         unit_settings=tuple(compared),
         unit_properties=tuple(properties),
-        unit_lines=tuple(_assignments(lines, file, end, "")),
+        unit_lines=tuple(_assignments(lines, file, "")),
     )
 
 
-def _assignments(lines: Sequence[str], file: str, begin: int, path: str) -> Iterator[UnitSetting]:
-    """Yield the assignments from the line `begin` on; a backslash continues one in the next line."""
-    text, first = "", 0
-    for number, line in enumerate(lines[begin:], start=begin + 1):
-        if line.startswith(_HEADING):
-            path, text = line.removeprefix(_HEADING).strip(), ""
-            continue
+def _lines_of_units(lines: Sequence[str], path: str) -> Iterator[tuple[str, int, str]]:
+    """Yield path, number and text of the lines of unit files; `path` is empty if headings name them.
+
+    `systemctl cat` and supportconfig name a file in a comment, and repeat it for each alias of its unit.
+    """
+    has_headings, seen = not path, set[str]()
+    for number, line in enumerate(lines, start=1):
+        if has_headings and (line.startswith(_HEADING) or (line.startswith("# /") and _UNIT_FILE.match(line, 2))):
+            named = line.partition(" ")[2].strip()
+            path = "" if named in seen else named
+            seen.add(named)
+        elif line.startswith(_SECTION):
+            path = ""
+        elif path and not line.startswith(("#", ";")):
+            yield path, number, line
+
+
+def _assignments(lines: Sequence[str], file: str, own_path: str) -> Iterator[UnitSetting]:
+    """Yield the assignments in unit files; a backslash continues one in the next line."""
+    text, first, last_path = "", 0, ""
+    for path, number, line in _lines_of_units(lines, own_path):
+        if path != last_path:
+            text, last_path = "", path
         text, first = f"{text}{line.strip()}"[:_LONGEST], first if text else number
         if text.endswith("\\"):
             text = f"{text[:-1].rstrip()} "

@@ -29,7 +29,7 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
     return for_each_shell(
         incident,
         f"crm configure colocation {name} inf: {quote(resource)} {quote(primary + crm_role)}",
-        f"pcs constraint colocation add {quote(resource)} with {pcs_role}{quote(primary)} INFINITY",
+        f"pcs constraint colocation add {quote(resource)} with {pcs_role}{quote(primary)}",  # the score defaults to INFINITY
         Phrase("This moves {resource} if it runs elsewhere.", resource=resource),
     )
 

@@ -22,6 +22,7 @@ OWN_FOLDERS = {
     "LogsDirectory": "/var/log",
     "ConfigurationDirectory": "/etc",
 }
+_UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a unit counts
 _TYPES = (".service", ".socket", ".mount", ".timer", ".path")
 _Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
@@ -90,8 +91,12 @@ def unit_name(agent: str | None) -> str | None:
 def unit_on(incident: Incident, node: str, name: str) -> Unit:
     """Return what the files of a node have on a unit."""
     unit = Unit(name, _properties(incident, node).get(name, {}))
-    own, files = unit.words("FragmentPath"), _files(incident, node)
-    drop_ins = unit.words("DropInPaths") if own else sorted(path for path in files if f"/{name}.d/" in path)
+    files = _files(incident, node)
+    own, drop_ins = unit.words("FragmentPath"), unit.words("DropInPaths")
+    if not own:  # systemd unloads a unit that is stopped, and sos then has only its files
+        own = [path for folder in _UNIT_FOLDERS if (path := f"{folder}/systemd/system/{name}") in files][:1]
+        drop_ins = sorted((path for path in files if f"/{name}.d/" in path), key=posixpath.basename)
+    own = [path if path in files else f"/usr{path}" for path in own]  # /lib is a link
     lines = tuple(line for path in (*own, *drop_ins) for line in files.get(path, ()))
     return unit._replace(lines=lines, is_whole=any(path in files for path in own))
 

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.rule import rule
-from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration import ClosedFirewall, StackFacts
 from ha_report.incident.configuration_lookups import machine_facts
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
@@ -44,6 +44,7 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
         if (facts := files.get(network.node) or files.get(None)) is not None:
             yield from _own_addresses(incident, network, facts)
     yield from _firewalls(incident, list(files.values()))
+    yield from _closed_ports(incident, list(files.values()))
 
 
 def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
@@ -119,6 +120,50 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
             node = owner or Phrase("the node")
             title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
             remove = Phrase("Remove that rule, including its saved copy. List all rules on {node}:", node=node)
-            yield _finding(
-                incident, owner, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
-            )
+            listing: tuple[str, ...] = (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
+            if any(firewall.is_firewalld for firewall in machine.closed_firewalls):
+                listing = (networking.FIREWALLD_ZONES, networking.NFTABLES_RULES)
+            yield _finding(incident, owner, title, proof, (remove, *listing))
+
+
+def _closed_ports(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
+    """Yield the nodes whose firewall refuses corosync's port because no rule accepts it.
+
+    Such a firewall lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
+    shows that the node has had contact with another.
+    """
+    if not files or files[0].shared_settings.get("knet_transport", "udp") != "udp":
+        return
+    port = whole_number(files[0].shared_settings.get("mcastport")) or _PORT
+    had_contact = _nodes_with_contact(incident)
+    for node, firewalls in _closed_firewalls(incident).items():
+        if node not in had_contact and not any(port in ports for each in firewalls for ports in each.open_udp_ports):
+            title = Phrase("The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(port))
+            remedy = _open_port(node, port, with_firewalld=any(each.is_firewalld for each in firewalls))
+            yield _finding(incident, node, title, [each.source for each in firewalls], remedy)._replace(parts=())
+
+
+def _closed_firewalls(incident: Incident) -> dict[str, list[ClosedFirewall]]:
+    by_node: dict[str, list[ClosedFirewall]] = {}
+    for node, machine in machine_facts(incident):
+        if node and machine.closed_firewalls:
+            by_node.setdefault(node, []).extend(machine.closed_firewalls)
+    return by_node
+
+
+def _nodes_with_contact(incident: Incident) -> set[str | None]:
+    """Return the nodes that a log or a status shows in one membership with another."""
+    groups = [{event.node, event.writer} for event in events_of(incident, "node-state")]
+    groups += [{node.name for node in status.nodes if node.state == "online"} for status in incident.snapshots]
+    return {node for group in groups if len(group) > 1 for node in group}
+
+
+def _open_port(node: str, port: int, *, with_firewalld: bool) -> tuple[str, ...]:
+    if not with_firewalld:
+        return (Phrase("On {node}, accept that port from the other nodes, also in the saved rules.", node=node),)
+    opening = "service=high-availability" if port == _PORT else f"port={port}/udp"
+    return (
+        Phrase("Open it on {node}. Add --zone if corosync's interface is not in the default zone:", node=node),
+        networking.OPEN_FIREWALLD.given(opening=opening).on(node),
+        networking.OPEN_FIREWALLD_PERMANENTLY.given(opening=opening).on(node),
+    )

@@ -1,0 +1,59 @@
+"""Everything in a paste counts, in whatever order it was put together."""
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.times import instant
+from tests.reading.test_layouts import write
+from tests.reading.test_reading import read
+
+RESULT = "May  4 10:00:00 red pacemaker-controld[9]: error: Result of start operation for web on red: "
+
+
+def status(time, role):
+    return f"Last updated: Mon May  4 {time} 2020\nCurrent DC: red\n\nOnline: [ red ]\n\n web (ocf::heartbeat:nginx): {role}\n\n"
+
+
+def pasted(folder, text):
+    return read(write(folder, {"paste.txt": text}))[0]
+
+
+def test_the_newest_status_counts_though_it_stands_first(tmp_path):
+    incident = pasted(tmp_path, status("11:00:00", "Stopped") + status("10:00:00", "Started red"))
+    assert [row.role for row in incident.resources] == ["Stopped"]
+
+
+@pytest.mark.parametrize("time", ["...", "<date>", "4. Mai 10:00"])
+def test_a_failure_is_kept_without_a_readable_time(tmp_path, time):
+    entry = f"Failed Resource Actions:\n  * web start on red returned 'error' (no socket at /run/web) at {time}\n"
+    assert [row.exit_reason for row in pasted(tmp_path, entry).failed_operations] == ["no socket at /run/web"]
+
+
+def test_a_date_among_the_lines_gives_them_its_year(tmp_path):
+    incident = pasted(tmp_path, f"# date\nTue May  5 09:00:00 UTC 2020\n{RESULT}error\n")
+    assert instant(incident.event_rows[0].time_us).year == 2020
+
+
+def test_the_status_of_drbd_counts_below_a_log(tmp_path):
+    text = f"{RESULT}ok\nr0 role:Primary\n  disk:UpToDate quorum:no\n  blue connection:Connecting\n"
+    assert "drbd-no-quorum" in [finding.rule for finding in findings_of(pasted(tmp_path, text))]
+
+
+@pytest.mark.parametrize(
+    ("ending", "expected"),
+    [
+        ("(nginx: No such file or directory)", "Not installed"),
+        ("(gone) | graph action confirmed; call=4 key=web_start_0", "Not installed"),
+        ("(no binary) | graph action confirmed; call=4 key=web_start_0 rc=5", "complete"),
+    ],
+)
+def test_a_missing_agent_is_told_from_one_that_misses_something(tmp_path, ending, expected):
+    (failed,) = pasted(tmp_path, f"{RESULT}Not installed {ending}\n").failed_operations
+    assert (failed.status, failed.rc) == (expected, 5)
+
+
+def test_a_cib_comes_before_the_text_of_pcs(tmp_path):
+    cib = '<cib epoch="1"><configuration><resources><primitive id="web" class="lsb" type="web"/></resources></configuration></cib>'
+    incident = read(write(tmp_path, {"cib.xml": cib, "pcs.txt": "Cluster Name: one\nCorosync Nodes:\n red\n"}))[0]
+    assert next(configurations(incident)).source_format == "cib"
