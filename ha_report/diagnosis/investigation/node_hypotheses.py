@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.impact.booted_nodes import find_out
-from ha_report.diagnosis.impact.frozen_nodes import look_at_stall
+from ha_report.diagnosis.advice.absent_nodes import find_out, look_at_stall
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE

@@ -39,8 +39,11 @@ def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
 
 
 def is_part_of_departure(incident: Incident, link: Fact) -> bool:
-    """Say whether a link went down as a node left, and had not come back when the others reported that."""
+    """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
     went_down = link.span[0], link.time_us or 0
+    splits = during(incident, (went_down[0], went_down[1] + CLOCKS), Kind.SPLIT)
+    if any(link.span[1] >= (split.time_us or 0) for split in splits):
+        return True
     ends = {link.node, *link.others}
     has_unknown_end = not link.others or name_of(link.others[0]) is None
     return any(

@@ -23,16 +23,18 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.told_facts import fact_parts
 from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import failures as all_failures
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 
@@ -264,10 +266,11 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         incident, first.failure.resource, nic
     )
     if lost:
-        sentence = Phrase(
-            "The interface existed earlier. The address was lost with it at {time}.", time=clock(lost[0].time_us)
+        sentence = Phrase("The interface existed earlier. The address was lost with it.")
+        parts += (
+            Part(Aspect.CHANGED, sentence),
+            *fact_parts(incident, [failed_facts(incident)[lost[0]]], Aspect.CHANGED),
         )
-        parts += (Part(Aspect.CHANGED, sentence),)
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
         fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
     lack = Phrase.counted(

@@ -17,13 +17,20 @@ from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Snapshot, Source, base_name
-from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
+from ha_report.incident.nodes.node_network import (
+    Ip,
+    NodeNetwork,
+    are_gathered_together,
+    bare_name,
+    ip_of,
+    last_networks,
+    networks_of,
+)
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
-from ha_report.times import SECOND, utc
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_SAME_TIME = 30 * SECOND
 _NOT_ANNOUNCED = when_used(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"
 )
@@ -181,8 +188,7 @@ def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetw
     """Return the network of `node` that was collected together with the snapshot."""
     folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
     for network in networks_of(incident, node):
-        is_apart = snapshot.time_us and network.time_us and abs(snapshot.time_us - network.time_us) > _SAME_TIME
-        if network.gathering == folder and not is_apart:
+        if network.gathering == folder and are_gathered_together([snapshot.time_us, network.time_us]):
             return network
     return None
 

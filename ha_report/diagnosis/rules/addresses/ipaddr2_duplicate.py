@@ -16,18 +16,17 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
-from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, last_networks
+from ha_report.incident.nodes.node_network import NodeNetwork, are_gathered_together, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
-from ha_report.incident.phrases import clock, listed
-from ha_report.times import SECOND, utc
+from ha_report.incident.phrases import listed
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _COLLISION = when_used(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
-_SAME_TIME = 120 * SECOND
 # The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
 _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"
 
@@ -102,10 +101,9 @@ _SHARED_ADDRESS = Phrase(
 
 def _removed(stop: Event, address: str) -> Phrase:
     return Phrase(
-        "When the cluster stopped {other} on {node} at {time}, {address} was removed with it.",
+        "When the cluster stopped {other} on {node}, {address} was removed with it.",
         other=stop.resource,
         node=stop.node,
-        time=clock(stop.time_us),
         address=address,
     )
 
@@ -202,9 +200,8 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
 
 def _together(networks: list[NodeNetwork]) -> bool:
     """Say whether the files were collected together, so that they show the same moment."""
-    times = [network.time_us for network in networks if network.time_us is not None]
     one_folder = len({network.gathering for network in networks}) == 1
-    return one_folder and (not times or max(times) - min(times) <= _SAME_TIME)
+    return one_folder and are_gathered_together(network.time_us for network in networks)
 
 
 def _on_two(

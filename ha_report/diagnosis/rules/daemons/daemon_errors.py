@@ -13,10 +13,13 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.told_facts import end_parts
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
 from ha_report.incident.history.present import membership_after, rejoined_after_boot
 from ha_report.incident.incident import Incident
@@ -24,10 +27,9 @@ from ha_report.incident.model import Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.found_running import found_running
-from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import TroubleKind
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.times import SECOND, utc
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _QUOTED = 4  # lines of each problem
@@ -48,7 +50,7 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
         if not _is_explained(incident, problem.names.get("resource")):
             finding = _finding(incident, problem)
             is_past = problem.symptom.down != FAULT and is_of_set_up(problem.last_us, set_up_us)
-            yield _of_set_up(finding, set_up_us) if is_past else _by_membership(incident, problem, finding)
+            yield _of_set_up(finding) if is_past else _by_membership(incident, problem, finding)
 
 
 def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
@@ -61,21 +63,17 @@ def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding)
         return finding
     has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
     if has_stayed or finding.severity != "error":
-        words = {"program": first.program or Phrase("a daemon"), "node": problem.node, "time": clock(first.time_us)}
-        title = Phrase("{program} on {node} reported a problem at {time}, but {node} is online", **words)
+        words = {"program": first.program or Phrase("a daemon"), "node": problem.node}
+        title = Phrase("{program} on {node} reported a problem, but {node} is online", **words)
         return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
     is_back = (member.begin_us or 0) > (problem.last_us or 0)
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
 
 
-def _of_set_up(finding: Finding, end_us: int | None) -> Finding:
+def _of_set_up(finding: Finding) -> Finding:
     """Return a finding as a notice: the set-up during which it happened is finished."""
-    over = Phrase(
-        "This happened while the cluster was being set up. Its first service started at {time}.", time=clock(end_us)
-    )
-    title = Phrase("During setup: {title}", title=finding.title)
     return finding._replace(
-        severity="notice", title=title, parts=(*finding.parts, Part(Aspect.IMPACT, over)), remedy=(), verify=()
+        severity="notice", title=Phrase("During setup: {title}", title=finding.title), remedy=(), verify=()
     )
 
 
@@ -93,7 +91,7 @@ def _is_explained(incident: Incident, resource: str | None) -> bool:
 def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     row, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
-    names = {"node": node, "time": clock(problem.first_us), "writer": first.program or ""}
+    names = {"node": node, "writer": first.program or ""}
     watchdog = _watchdog_verdict(incident, problem)
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
@@ -106,7 +104,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         parts=(
             *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
             *companions,
-            *(Part(Aspect.IMPACT, sentence) for sentence in _course(problem)),
+            *_course(incident, problem),
         ),
         node=problem.node,
         resource=problem.names.get("resource"),
@@ -130,17 +128,13 @@ def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
         yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)
 
 
-def _course(problem: DaemonProblem) -> Iterator[Phrase]:
-    """Yield how often it was reported, and when the cluster started again on that node."""
-    if problem.last_us is not None and problem.last_us // SECOND != (problem.first_us or 0) // SECOND:
-        yield Phrase(
-            "It was reported {count} times, from {begin} to {end}.",
-            count=len(problem.events),
-            begin=clock(problem.first_us),
-            end=clock(problem.last_us),
-        )
+def _course(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+    """Yield how often it was reported, and when the node that it kept out was a member again."""
+    if problem.last_us != problem.first_us:
+        yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
     if problem.restarted is not None and problem.symptom.down != FAULT:
-        yield Phrase("The cluster started there again at {time}.", time=clock(problem.restarted.time_us))
+        absence = absence_at(incident, problem.node, problem.restarted.time_us or 0)
+        yield from end_parts([absent_facts(incident)[absence]] if absence else [])
 
 
 def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:

@@ -11,21 +11,24 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import fact_parts, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
+from ha_report.incident.facts.episodes import episodes
+from ha_report.incident.facts.listing import during
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.finding import Aspect, Claim, Finding
 from ha_report.incident.history.present import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, base_name
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
-from ha_report.incident.nodes.lost_nodes import Departure, fencings_after
+from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by, outage_of_daemon
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.operations.failures import result_lines
+from ha_report.incident.phrases import listed
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -35,14 +38,11 @@ _NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor
 # `crm_ipc_read()`, `mainloop_gio_callback()`, `cluster_connect_cfg()`, `pcmk_cpg_dispatch()`.
 _BROKE = when_used(r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected")
 _NUMBER = when_used(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
-_BROKEN = 60 * SECOND
 _MOST_QUOTED = 8
-_HUNG = 120 * SECOND  # pacemakerd checks a daemon five times before it kills it
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
 _COMMAND = when_used(
     rf"(?:\s|/)(?P<daemon>{'|'.join(map(re.escape, sorted(_DAEMONS, key=len, reverse=True)))})(?=[\s:]|$)"
 )
-_SOON = 30 * SECOND  # a daemon logs the signal at once, and may log its last line later
 
 
 @rule("daemon-died", until_node_returns=True, repeats=True)
@@ -78,28 +78,33 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
     signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
     again = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
-    hung, impact = _hung(incident, node, daemon, first), tuple(_impact(incident, node, daemon, events, again))
+    hung, failed = _hung(incident, daemon, first), _not_executed(incident, daemon, first)
+    losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][:1]
+    effects = [
+        *(failed_facts(incident)[failure] for failure in failed),
+        *(loss.fact for loss in losses if loss.fact.id),
+    ]
     return Finding(
         confidence="certain" if any(event.kind == "oom-kill" for event in again) else OPEN_CAUSE,
         title=Phrase.counted(
-            "{daemon} on {node} died{signal} at {time}",
-            "{daemon} on {node} died{signal} {count} times, first at {time}",
+            "{daemon} on {node} died{signal}",
+            "{daemon} on {node} died{signal} {count} times",
             count,
             daemon=daemon,
             node=node or Phrase("a node"),
             signal=signal,
-            time=clock(first.time_us),
         ),
         cause=Phrase.joined(_cause(node, daemon, again, hung)),
-        parts=impact,
+        parts=tuple(fact_parts(incident, effects, Aspect.IMPACT)),
         node=node,
         time=utc(first.time_us),
         evidence=joined(
             quotes(incident, [*events[:3], *again[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)]),
-            *(part.proof for part in impact),
+            *(result_lines(incident, failure) for failure in failed),
+            quotes(incident, (loss.departure.reports[0] for loss in losses)),
         ),
         remedy=_find_out(incident, node, daemon, first.time_us),
-        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us)),
+        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*effects)),
     )
 
 
@@ -116,85 +121,44 @@ def _find_out(incident: Incident, node: str | None, daemon: str, time_us: int | 
 def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event]) -> Iterator[str]:
     if daemon == COROSYNC:
         yield Phrase(
-            "Pacemaker on {node} lost its connection to corosync, so the node left the cluster. The log shows no clean"
+            "Pacemaker on {node} lost its connection to corosync. The log shows no clean"
             " shutdown of corosync: it crashed or was killed.",
             node=node or Phrase("the node"),
         )
     if any(event.kind == "oom-kill" for event in again):
         yield Phrase("The kernel killed it because the machine ran out of memory.")
-    for event in hung[:1]:
+    if hung:
         yield Phrase(
-            "{daemon} had not responded since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
-            daemon=daemon,
-            time=clock(event.time_us),
+            "{daemon} had not responded, so pacemakerd killed it. It hung, or the machine was frozen.", daemon=daemon
         )
+    if any(event.kind == "daemon-given-up" for event in again):
+        yield Phrase("It exited too often, so the cluster stopped restarting it.")
+    elif any(event.kind == "daemon-respawned" for event in again):
+        yield Phrase("It was restarted.")
 
 
-def _impact(incident: Incident, node: str | None, daemon: str, died: list[Event], again: list[Event]) -> Iterator[Part]:
-    outcomes = [event.kind for event in again if event.kind in ("daemon-respawned", "daemon-given-up")]
-    if "daemon-given-up" in outcomes:
-        yield Part(Aspect.IMPACT, Phrase("It exited too often, so the cluster stopped restarting it."))
-    elif outcomes:
-        yield Part(Aspect.IMPACT, Phrase("It was restarted."))
-    if daemon != COROSYNC and "daemon-given-up" not in outcomes:
-        yield Part(Aspect.IMPACT, Phrase("Resources may have kept running. The cluster probes them again."))
-    if failed := _not_executed(incident, node, daemon, died[0]):
-        operations = listed(
-            Phrase("{operation} of {resource}", operation=failure.operation, resource=failure.resource)
-            for failure in failed
-        )
-        sentence = Phrase("Because of this, these operations could not run: {operations}.", operations=operations)
-        yield Part(Aspect.IMPACT, sentence, joined(*(result_lines(incident, failure) for failure in failed)))
-    if departure := next(departures_caused_by(incident, died), None):
-        yield Part(Aspect.IMPACT, _lost(departure), quotes(incident, departure.reports[:1]))
-        yield from (was_fenced(incident, fencing) for fencing in fencings_after(incident, departure)[:1])
-
-
-def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Event]:
+def _hung(incident: Incident, daemon: str, death: Event) -> list[Event]:
     """Return the lines that the daemon did not answer before its death: pacemakerd then kills it."""
-    end = death.time_us or 0
-    near = between(events_of(incident, "daemon-hung"), end - _HUNG, end)
-    return [event for event in near if event.writer == node and event.value == daemon]
+    reports = logged_during(incident, death.writer, (outage_of_daemon(death)[0], death.time_us or 0), "daemon-hung")
+    return [event for event in reports if event.value == daemon]
 
 
 def _broken_connections(incident: Incident, death: Event) -> list[Event]:
     """Return the messages of the node's other daemons about broken connections at that time, each once."""
-    at = death.time_us or 0
-    near = between(events_of(incident, "unexplained"), at - SECOND, at + _BROKEN)
-    lines = {
-        _NUMBER.sub("", event.text): event
-        for event in reversed(near)
-        if event.writer == death.writer and _BROKE.search(event.text)
-    }
+    near = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
+    lines = {_NUMBER.sub("", event.text): event for event in reversed(near) if _BROKE.search(event.text)}
     return [*lines.values()][:_MOST_QUOTED]
 
 
-def _not_executed(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Failure]:
+def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure]:
     """Return the operations that failed because the executor was not running."""
-    at = death.time_us
-    return [
-        failure
-        for failure in failures(incident)
-        if at is not None
-        and daemon in _EXECUTORS
-        and failure.node == node
-        and failure.first.status in _NOT_EXECUTED
-        and failure.time_us is not None
-        and abs(failure.time_us - at) <= _HUNG
-    ]
-
-
-def _lost(departure: Departure) -> Phrase:
-    """Return the sentence on the reaction of the other nodes."""
-    if departure.kind == "fenced":
-        return Phrase(
-            "{node} was fenced because of this at {time}.", node=departure.node, time=clock(departure.time_us)
-        )
-    return Phrase(
-        "The other nodes considered {node} lost at {time}, and started its resources elsewhere where possible.",
-        node=departure.node,
-        time=clock(departure.time_us),
-    )
+    if daemon not in _EXECUTORS or death.time_us is None:
+        return []
+    meanwhile = {
+        fact.id for fact in during(incident, outage_of_daemon(death), Kind.FAILED) if fact.node == death.writer
+    }
+    failed = (failure for failure, fact in failed_facts(incident).items() if fact.id in meanwhile)
+    return [failure for failure in failed if failure.first.status in _NOT_EXECUTED]
 
 
 @rule("daemon-killed-by-agent")
@@ -213,8 +177,8 @@ def _daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | N
         yield command["daemon"], None
         return
     numbers = {int(number) for number in re.findall(r"\d+", signal.value or "")}
-    at = signal.time_us
-    near = incident.event_rows if at is None else between(events_of(incident, "signal-caught"), at, at + _SOON)
+    caught = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
+    near = incident.event_rows if signal.time_us is None else caught
     found = {
         event.program: event
         for event in near
@@ -232,9 +196,8 @@ def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Even
     return Finding(
         confidence="certain",
         title=Phrase(
-            "The cluster software on {node} was terminated at {time} by the agent of {resource}, which killed {daemons}",
+            "The agent of {resource} killed the cluster software on {node}: {daemons}",
             node=node,
-            time=clock(signal.time_us),
             resource=name,
             daemons=daemons,
         ),

@@ -58,7 +58,6 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
         confidence="certain",
         title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
         cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
-        parts=(Part(Aspect.IMPACT, Phrase("Everything that needs this daemon hangs.")),),
         node=node,
         evidence=quotes(incident, [process.source]),
         remedy=(
@@ -75,7 +74,7 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[
     lines = [
         event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
     ]
-    waits = Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it."))
+    waits = Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it."))
     return Finding(
         confidence=OPEN_CAUSE if lines else "likely",
         title=Phrase.counted(

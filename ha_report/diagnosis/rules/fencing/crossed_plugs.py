@@ -4,20 +4,21 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.told_facts import fact_parts
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import events_of, logged_during, quotes
+from ha_report.incident.facts.episodes import episodes, reset_span
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import worked
-from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.incident.phrases import clock
-from ha_report.times import SECOND, utc
+from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _MAP = "pcmk_host_map"
-_AROUND = 30 * SECOND  # the device answers when the machine is off or on again, and the others notice the loss later
+_RESULTS = ("fencing-device-result", "fencing-result")
 
 
 @rule("wrong-node-fenced", topic=Topic.FENCING)
@@ -31,13 +32,10 @@ def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
 
 def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
     """Yield the results of fencing after which another node was gone, each with that loss."""
-    results = events_of(incident, "fencing-device-result", "fencing-result") if plugs else []
-    for victim in departures(incident) if results else ():
-        near = [
-            result
-            for result in between(results, victim.time_us - _AROUND, victim.time_us + _AROUND)
-            if worked(result) or (result.rc == 0 and result.value == device)
-        ]
+    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULTS)) if plugs else {}
+    for victim, episode in episodes(incident).items() if writers else ():
+        results = (each for node in writers for each in logged_during(incident, node, reset_span(episode), *_RESULTS))
+        near = [result for result in results if worked(result) or (result.rc == 0 and result.value == device)]
         if victim.kind == "shutdown" or any(result.node == victim.node for result in near):
             continue
         for result in near:
@@ -51,14 +49,11 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
     return Finding(
         confidence="certain" if plugs[target] == victim else "likely",
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
-        cause=Phrase(
-            'The map has "{target}:{plug}". {device} reported success at {time}, and {victim} left the cluster at'
-            " {left} without a shutdown.",
-            time=clock(result.time_us),
-            left=clock(loss.time_us),
-            **words,
+        cause=Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
+        parts=(
+            *fact_parts(incident, [episodes(incident)[loss].fact]),
+            Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
         ),
-        parts=(Part(Aspect.IMPACT, Phrase("A node that this device reports as fenced may still be running.")),),
         node=victim,
         time=utc(min(result.time_us or 0, loss.time_us)),
         claim=Claim(nodes=(victim, target)),

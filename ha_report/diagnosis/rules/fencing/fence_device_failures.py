@@ -13,10 +13,13 @@ from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
+from ha_report.diagnosis.told_facts import fact_parts, until_fenced
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
+from ha_report.incident.facts.listing import during, of_node
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
@@ -28,21 +31,20 @@ from ha_report.incident.nodes.fence_devices import (
     fence_devices,
     has_worked,
     program_of,
+    results_after,
+    statements_before,
     words_of_agent,
 )
 from ha_report.incident.nodes.fencing import fencings, worked
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble
-from ha_report.times import SECOND, microseconds, utc
+from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
 _COMMAND_ABOVE = 12  # lines
 _AGENT = when_used(r"\bfence_[a-z]\w+")
-_RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
-_UNFENCING = 60 * SECOND  # the default of stonith-timeout
 _HEAD = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
 # Symptoms of a device that does not answer.
 _UNREACHABLE = ("fence-login", "fence-timed-out", "fence-board-no-state", "fence-ipmi-login")
@@ -81,7 +83,7 @@ def _broken(incident: Incident, failures: list[Failure]) -> Finding:
         confidence=OPEN_CAUSE if words else "likely",
         title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
         cause=_DISK_AWAY if slow_disk else "",
-        parts=(Part(Aspect.IMPACT, risk),) if _may_be_broken(incident, failures) else (),
+        parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
             *(_look_at_disks(incident, first) if slow_disk else repair(incident, first.resource)),
@@ -93,8 +95,8 @@ def _broken(incident: Incident, failures: list[Failure]) -> Finding:
 def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
     """Say whether nothing shows that a device has worked since: neither a start where it failed, nor a fencing."""
     last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
-    later = between(events_of(incident, "fencing-device-result"), last_us, END_OF_TIME - 1)
-    has_fenced = any(result.value == failures[0].resource and result.rc == 0 for result in later)
+    later = during(incident, (last_us, END_OF_TIME), Kind.DEVICE_TRIED)
+    has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
     return not has_fenced and any(troubles.of_failure(incident, failure).lasts for failure in failures)
 
 
@@ -139,16 +141,12 @@ def _with_command(incident: Incident, statement: Event) -> Event:
 
 def _worked_later(incident: Incident, statement: Event) -> bool:
     """Say whether the device worked soon after an error, as after a retry."""
-    if statement.time_us is None:
-        return False
-    results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
-    soon = between(results, statement.time_us, statement.time_us + _RETRY)
     names = (*fence_devices(incident), program_of(statement))
     return any(
         worked(event)
         if event.kind == "fencing-result"
         else event.rc == OcfRc.OK and (event.node != event.writer or event.resource in names)
-        for event in soon
+        for event in results_after(incident, statement)
     )
 
 
@@ -174,7 +172,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
         severity="warning" if complete else "error",
         confidence="likely",
         title=title_for(answer_of(trouble)),
-        parts=(Part(Aspect.IMPACT, _without_result(request)),),
+        parts=tuple(_without_result(incident, target)),
         resource=device,
         node=target or node,
         time=utc((request or lines[0]).time_us),
@@ -196,15 +194,14 @@ def _reporter(incident: Incident, device: str | None, program: str | None) -> st
     )
 
 
-def _without_result(request: Event | None) -> str:
-    if request is None:
-        return Phrase("These files do not show which operation failed, or whether the device has worked since.")
-    return Phrase(
-        "Fencing of {node} was requested at {time}, and these files do not show its result. Until it"
-        " succeeds, the resources from {node} are not started elsewhere.",
-        node=request.node,
-        time=clock(request.time_us),
-    )
+def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
+    if target is None:
+        sentence = Phrase("These files do not show which operation failed, or whether the device has worked since.")
+        yield Part(Aspect.MEANING, sentence)
+        return
+    yield from fact_parts(incident, of_node(incident, target, Kind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
+    yield Part(Aspect.MEANING, Phrase("These files do not show the result of the fencing."))
+    yield until_fenced(incident, target)
 
 
 def _open_request(incident: Incident) -> Event | None:
@@ -227,11 +224,7 @@ def _device_of(incident: Incident, program: str | None) -> str | None:
 def not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
-        at, lines = event.time_us, agent_statements(incident)
-        recent = (
-            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
-        )
-        reports = (line for line in recent if line.writer in (event.node, None))
+        reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
         yield _without_access(incident, event, troubles.of_fencing(incident, reports, None, event.node))
 
 
@@ -246,7 +239,7 @@ def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Findi
     draft = Finding(
         confidence=OPEN_CAUSE,
         title=title_for(answer_of(trouble) or event.reason),
-        parts=(Part(Aspect.CAUSE, what), Part(Aspect.IMPACT, impact)),
+        parts=(Part(Aspect.CAUSE, what), Part(Aspect.MEANING, impact)),
         node=event.node,
         time=utc(event.time_us),
         evidence=quotes(incident, [event, *trouble.reports[:2]]),

@@ -17,22 +17,22 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import fact_parts
 from ha_report.incident.configuration_lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by, quotes
+from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
+from ha_report.incident.facts.episodes import boot_from, fact_of_boot, fencing_told_by
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.boots import Boot, next_boot
+from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
-from ha_report.incident.nodes.fencing import Fencing, fencings, worked
-from ha_report.incident.nodes.stalls import DEFAULT_MS
-from ha_report.incident.phrases import clock
-from ha_report.times import SECOND, utc
+from ha_report.incident.nodes.fencing import Fencing, worked
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
-_RESET = 30 * SECOND  # a machine can boot this long before the first result of its fencing
+_STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))
+_TAKES_PART = ("fence-eligible", "fencing-requested", "fencing-delegated", "fencing-delayed", "fencing-device-result")
 
 
 @rule("fenced-alive", until_node_returns=True, repeats=True)
@@ -42,26 +42,19 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for event in distinct_events(events_of(incident, "fencing-of-itself")):
-        own = (fencing for fencing in fencings(incident) if fencing.node == event.writer)
-        near = (fencing for fencing in own if abs(fencing.end_us - (event.time_us or 0)) <= _NEAR)
-        fencing = next(near, None)
-        boot = next_boot(incident, fencing.node, fencing.begin_us - _RESET) if fencing else None
+        fencing = fencing_told_by(incident, event)
+        boot = boot_from(incident, fencing) if fencing else None
         is_early = boot is not None and boot.time_us < (event.time_us or 0)
         yield _back_too_early(incident, event, boot) if boot and is_early else _finding(incident, event, fencing)
 
 
 def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
-    words = {"node": boot.node, "time": clock(event.time_us), "by": event.value or Phrase("another node")}
+    words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
         confidence="certain",
         title=Phrase("{node} was back before its fencing was confirmed, and stopped its cluster services", **words),
-        cause=Phrase.joined(
-            [
-                Phrase("It booted at {time}.", time=clock(boot.time_us)),
-                Phrase("At {time} it was notified that {by} had fenced it.", **words),
-            ]
-        ),
-        parts=(Part(Aspect.IMPACT, Phrase("Pacemaker then stops itself and does not restart.")),),
+        cause=Phrase("It was notified that {by} had fenced it only after its boot.", **words),
+        parts=(*fact_parts(incident, [fact_of_boot(incident, boot)]), _STAYS_STOPPED),
         node=boot.node,
         time=utc(event.time_us),
         evidence=quotes(incident, [event, boot.source]),
@@ -69,9 +62,6 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
             Phrase("Start the cluster again on {node}:", **words),
             start_cluster(incident).on(boot.node),
             *_end_standby(incident, boot.node),
-            Phrase(
-                "The other nodes must first declare the node lost (timeouts token and consensus). Add a delay before corosync starts:"
-            ),
             *_delay_corosync(incident),
         ),
     )
@@ -84,10 +74,17 @@ def _end_standby(incident: Incident, node: str) -> Iterator[str]:
 
 
 def _delay_corosync(incident: Incident) -> Iterator[str]:
-    """Yield the commands for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
+    """Yield the steps for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
     from ha_report.diagnosis.checks.cluster import corosync_number, token_ms  # noqa: PLC0415 - logs alone need no checks
 
-    token = token_ms(incident) or DEFAULT_MS
+    token = token_ms(incident)
+    if token is None:
+        yield Phrase(
+            "Delay the start of corosync (ExecStartPre=/bin/sleep) by more than token plus consensus in corosync.conf,"
+            " so that the other nodes first declare the node lost."
+        )
+        return
+    yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
     for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
@@ -95,20 +92,11 @@ def _delay_corosync(incident: Incident) -> Iterator[str]:
         yield command.on(Phrase("each node"))
 
 
-def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Event | None:
-    """Return a line that the node logged after its fencing began, if it was not restarted before the notification."""
-    at = event.time_us or 0
-    begin = fencing.begin_us if fencing else at
-    started = logged_by(incident, event.writer, begin - _NEAR, at, "stack-started")
-    if started or event.writer is None:
-        return None
-    kinds = ("fence-eligible", "fencing-requested", "fencing-delegated", "fencing-delayed", "fencing-device-result")
-    part = [
-        other
-        for other in between(events_of(incident, *kinds), begin - _NEAR, at)
-        if other.node == event.writer == other.writer
-    ]
-    return part[-1] if part else None
+def _ran_before(incident: Incident, event: Event) -> Event | None:
+    """Return the node's last line on its own fencing, if its cluster did not restart between that and the notification."""
+    own = logged_during(incident, event.writer, (0, event.time_us or 0), "stack-started", *_TAKES_PART)
+    last = next((each for each in reversed(own) if each.kind == "stack-started" or each.node == event.writer), None)
+    return last if event.writer and last and last.kind in _TAKES_PART else None
 
 
 def _storage_device(incident: Incident, event: Event, before: Event) -> str | None:
@@ -126,7 +114,7 @@ def _storage_device(incident: Incident, event: Event, before: Event) -> str | No
 
 
 def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
-    node, before = event.writer or Phrase("a node"), _ran_before(incident, event, fencing)
+    node, before = event.writer or Phrase("a node"), _ran_before(incident, event)
     storage = _storage_device(incident, event, before) if before else None
     start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
@@ -143,8 +131,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
             node=node,
         ),
         cause=Phrase(
-            "At {time} it was notified that {by} had fenced it.",
-            time=clock(event.time_us),
+            "It was notified that {by} had fenced it.",
             by=event.value or Phrase("another node"),
         ),
         parts=tuple(_parts(fencing, storage, kept_running=before is not None)),
@@ -157,7 +144,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
 
 
 def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) -> Iterator[Part]:
-    yield Part(Aspect.IMPACT, Phrase("Pacemaker then stops itself and does not restart."))
+    yield _STAYS_STOPPED
     if not kept_running:
         yield Part(
             Aspect.OPEN,
@@ -204,8 +191,5 @@ def _not_again(incident: Incident) -> Iterator[str]:
         "If it was not rebooted, the device does not power it off: fence_scsi and fence_mpath only cut a node off from"
         " its disks."
     )
-    yield Phrase(
-        "If it was rebooted, corosync started too early. The other nodes must first declare the node lost (timeouts"
-        " token and consensus). Add a delay before corosync starts:"
-    )
+    yield Phrase("If it was rebooted, corosync started too early.")
     yield from _delay_corosync(incident)

@@ -13,7 +13,7 @@ from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import Fencing
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -68,12 +68,11 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
         yield Finding(
             confidence="certain",
             title=Phrase(
-                "DRBD on {node} could not fence its peer at {time}: its fence-peer handler cannot be run",
+                "DRBD on {node} could not fence its peer: its fence-peer handler cannot be run",
                 node=event.writer,
-                time=clock(event.time_us),
             ),
             cause=why_broken(event),
-            parts=(Part(Aspect.IMPACT, impact),),
+            parts=(Part(Aspect.MEANING, impact),),
             node=event.writer,
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
@@ -102,7 +101,6 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
             program=fencing.client,
             nodes=listed(known_nodes(incident)),
         ),
-        parts=(Part(Aspect.IMPACT, Phrase("Nothing is waiting for this fencing.")),),
         time=utc(fencing.begin_us),
         evidence=quotes(incident, fencing.results[:2]),
         remedy=(

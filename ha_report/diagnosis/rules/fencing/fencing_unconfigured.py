@@ -24,10 +24,10 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.build_finding import clean_up, joined
-from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of, until_fenced
 from ha_report.incident.configuration_lookups import (
     configurations,
     is_disabled,
@@ -38,11 +38,12 @@ from ha_report.incident.configuration_lookups import (
     resource_of,
 )
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.facts.episodes import end_of_wait, fact_of_fencing, lasting_absence
+from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.present import has_returned
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, OcfRc, base_name
 from ha_report.incident.nodes.fence_devices import (
@@ -57,7 +58,7 @@ from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import where
 from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed, some
+from ha_report.incident.phrases import listed, some
 from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -91,7 +92,9 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         if lost:
             yield _nothing_fenced(incident, lost)
         return
-    refused = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
+    latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
+    refused = {node: fencing for node, fencing in latest.items() if end_of_wait(incident, fencing) is None}
+    yield from (_found_no_device(incident, each, proof) for node, each in latest.items() if node not in refused)
     unclean = [node.name for node in unclean_nodes(incident)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
     for node in waiting:
@@ -119,12 +122,29 @@ def _has_started_any(incident: Incident) -> bool:
     return tried or any(event.operation == "start" for event in events_of(incident, "operation-result"))
 
 
+def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
+    """Return the finding on a fencing that nothing waits for any longer.  It warns only if the next one would fail, too."""
+    failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MOST_DEVICES]
+    would_fail = proof is not None or bool(unusable)
+    corrections = tuple(step for device in unusable for step in device.remedy)
+    return Finding(
+        severity="warning" if would_fail else "notice",
+        confidence="certain" if would_fail else OPEN_CAUSE,
+        title=headline(incident, failed, Phrase("no fence device was available")),
+        cause=Phrase.joined(_cause([], unusable)),
+        node=fencing.node,
+        time=utc(fencing.begin_us),
+        evidence=joined(quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)),
+        remedy=corrections or (tuple(add_fence_devices(incident)) if would_fail else ()),
+        claim=Claim(facts=ids_of(failed), over_us=end_of_wait(incident, fencing)),
+    )
+
+
 def _cannot_fence(
     incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
     none_at_all = proof is not None
-    is_back = refused is not None and has_returned(incident, node, refused.end_us)
-    blocked = [] if is_back else waiting_resources(incident, node)
+    failed, blocked = refused and fact_of_fencing(incident, refused), waiting_resources(incident, node)
     silent = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
     departure = next((departure for departure in reversed(departures(incident)) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
@@ -135,12 +155,15 @@ def _cannot_fence(
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
         confidence="certain" if none_at_all else OPEN_CAUSE if refused else "likely",
-        title=_title(node, blocked, none_at_all=none_at_all),
-        claim=Claim(resources=tuple(blocked)),
-        cause=Phrase.joined(_cause(refused, silent, unusable)),
+        title=_title(node, none_at_all=none_at_all),
+        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
+        cause=Phrase.joined(_cause(silent, unusable)),
         parts=(
             *(() if none_at_all or unusable else [_possible_causes(node)]),
-            _impact(node, blocked, tested_with, is_back=is_back),
+            *fact_parts(incident, [failed] if failed and failed.occurrences == 1 else [], Aspect.IMPACT),
+            Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with))
+            if tested_with
+            else until_fenced(incident, node),
         ),
         node=node,
         time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
@@ -153,28 +176,21 @@ def _cannot_fence(
         ),
         remedy=(
             *(corrections or _remedy(incident, none_at_all=none_at_all)),
-            *(() if tested_with or is_back else confirm_off(incident, node)),
+            *(() if tested_with else confirm_off(incident, node)),
         ),
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
 
 
-def _title(node: str, blocked: list[str], *, none_at_all: bool) -> Phrase:
-    title = (
-        Phrase("{node} cannot be fenced: fencing is on, and no fence device is configured", node=node)
-        if none_at_all
-        else Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
-    )
-    if not blocked:
-        return title
-    return Phrase("{title}; {resources} cannot be recovered", title=title, resources=some(blocked))
+def _title(node: str, *, none_at_all: bool) -> Phrase:
+    if none_at_all:
+        return Phrase("{node} cannot be fenced: fencing is on, and no fence device is configured", node=node)
+    return Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
 
 
-def _cause(refused: Fencing | None, silent: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
+def _cause(silent: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
     yield from (device.why + "." for device in unusable)
-    if refused is not None:
-        yield Phrase("Fencing was requested at {time}, but no device was found.", time=clock(refused.begin_us))
     for event in silent[:2]:
         yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
 
@@ -185,21 +201,6 @@ def _possible_causes(node: str) -> Part:
         node=node,
     )
     return Part(Aspect.OPEN, reasons)
-
-
-def _impact(node: str, blocked: list[str], tested_with: str | None, *, is_back: bool) -> Part:
-    if is_back:
-        sentence = Phrase("{node} has rejoined the cluster, so nothing waits for this fencing.", node=node)
-    elif tested_with and not blocked:
-        sentence = Phrase(
-            "An administrator requested it with {program}, and these files do not show that {node} was lost, in which"
-            " case nothing is waiting for it. But if the cluster ever loses {node}, it cannot recover what runs there.",
-            node=node,
-            program=tested_with,
-        )
-    else:
-        return until_fenced(node, blocked)
-    return Part(Aspect.IMPACT, sentence)
 
 
 def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
@@ -345,7 +346,8 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
             " manager does not start, or waits for a fencing that never comes."
         ),
-        parts=tuple(_impact_on_storage(on_top)),
+        parts=tuple(fact_parts(incident, (failed_facts(incident)[failure] for failure in on_top), Aspect.IMPACT)),
+        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *on_top)))),
         resource=names[0] if names else None,
         time=utc(failed[0].time_us if failed else waiting[0].first_us),
         evidence=joined(
@@ -362,19 +364,6 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
-
-
-def _impact_on_storage(on_top: list[Failure]) -> Iterator[Part]:
-    if followed := listed(failure.resource for failure in on_top):
-        yield Part(Aspect.IMPACT, Phrase("{resources} needs its locks, so it failed as well.", resources=followed))
-    if stuck := next((failure for failure in on_top if failure.operation == "stop"), None):
-        words = {"resource": stuck.resource, "node": stuck.node or Phrase("its node")}
-        yield Part(
-            Aspect.IMPACT,
-            Phrase(
-                "The stop of {resource} failed on {node}, so the cluster leaves it alone until a clean-up.", **words
-            ),
-        )
 
 
 def _needs(incident: Incident, failure: Failure) -> bool:

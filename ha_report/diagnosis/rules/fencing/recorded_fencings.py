@@ -7,16 +7,17 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import headline, ids_of
 from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.facts.episodes import fact_of_fencing
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
-from ha_report.incident.phrases import clock
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -95,10 +96,12 @@ def fenced_without_log(incident: Incident) -> Iterator[Finding]:
 
 
 def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
+    fact = fact_of_fencing(incident, fencing)
     return Finding(
         severity="notice" if fencing.client else "warning",
         confidence=OPEN_CAUSE,
-        title=Phrase("{node} was fenced at {time}", node=fencing.node, time=clock(fencing.end_us)),
+        title=headline(incident, fact),
+        claim=Claim(facts=ids_of(fact)),
         parts=(
             Part(
                 Aspect.OPEN,

@@ -23,7 +23,7 @@ from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.reported_failures import events_with_results
-from ha_report.incident.phrases import clean, clock, listed
+from ha_report.incident.phrases import clean, listed
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
@@ -249,16 +249,15 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
 
 
 def _how_often(complaints: list[_Complaint]) -> Iterator[Part]:
-    times = [each.first.event.time_us for each in complaints if each.first.event and each.first.event.time_us]
-    if times and (count := sum(each.times for each in complaints)) > 1:
+    is_dated = any(each.first.event and each.first.event.time_us for each in complaints)
+    if is_dated and (count := sum(each.times for each in complaints)) > 1:
         sentence = Phrase.counted(
-            "{count} line with an error from {programs}, first at {time}.",
-            "{count} lines with errors from {programs}, first at {time}.",
+            "{count} line with an error from {programs}.",
+            "{count} lines with errors from {programs}.",
             count,
             programs=listed(filter(None, (each.first.writer for each in complaints))) or Phrase("unknown programs"),
-            time=clock(min(times)),
         )
-        yield Part(Aspect.IMPACT, sentence)
+        yield Part(Aspect.CAUSE, sentence)
 
 
 def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:

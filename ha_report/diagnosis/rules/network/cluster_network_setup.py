@@ -52,7 +52,7 @@ def _finding(incident: Incident, node: str | None, title: str, proof: list[Sourc
         severity="warning",
         confidence="likely",
         title=title,
-        parts=(Part(Aspect.IMPACT, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
+        parts=(Part(Aspect.MEANING, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
         node=node,
         evidence=quotes(incident, proof),
         remedy=remedy,

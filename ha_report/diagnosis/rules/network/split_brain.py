@@ -18,10 +18,11 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch,
 )
+from ha_report.diagnosis.advice.absent_nodes import second_link
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.impact.frozen_nodes import stood_still
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import (
     agent_of,
@@ -31,7 +32,10 @@ from ha_report.incident.configuration_lookups import (
     property_source,
     serves,
 )
-from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, quotes
+from ha_report.incident.event_lookups import distinct_events, quotes
+from ha_report.incident.facts.listing import facts_of, of_resource
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
 from ha_report.incident.history.stays import doubles_during
@@ -49,11 +53,12 @@ from ha_report.incident.nodes.separated_nodes import (
     lacks_quorum_by_split,
     separated_nodes,
 )
-from ha_report.incident.nodes.stalls import paused
-from ha_report.incident.phrases import clock, listed, some
-from ha_report.times import SECOND, utc
+from ha_report.incident.nodes.stalls import SECOND_MS, milliseconds, paused
+from ha_report.incident.phrases import listed, some
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
+_MOST_NAMED = 3  # resources in a title
 _NETWORK_OR_KEYS = Phrase(
     "Either the cluster's network between them does not work (a firewall, a cable, a wrong address in"
     " corosync.conf), or their keys differ."
@@ -71,67 +76,42 @@ def split_brain(incident: Incident) -> Iterator[Finding]:
         yield separate_clusters(incident, separated)
 
 
-def _double_resources(incident: Incident, partition: Partition) -> tuple[list[str], float | None]:
-    """Return the resources that ran twice, addresses first, and the longest time in seconds.
-
-    None: something still runs twice at the end of the files.
-    """
-    pairs = doubles_during(incident, partition)
-    names = sorted({stay.resource for stay, _ in pairs}, key=lambda name: (not _is_address(incident, name), name))
-    ends = [min(stay.end_us or partition.end_us or END_OF_TIME for stay in pair) for pair in pairs]
-    spans = (end - later.begin_us for end, (_, later) in zip(ends, pairs, strict=True))
-    return names, None if END_OF_TIME in ends else max([0, *spans]) / SECOND
+def _double_resources(incident: Incident, partition: Partition) -> list[str]:
+    """Return the resources that ran twice, addresses first."""
+    names = {stay.resource for stay, _ in doubles_during(incident, partition)}
+    return sorted(names, key=lambda name: (not _is_address(incident, name), name))
 
 
 def _is_address(incident: Incident, resource: str) -> bool:
     return agent_type(agent_of(incident, resource)) in ADDRESS_AGENTS
 
 
-def _split_title(partition: Partition, names: list[str], seconds: float | None) -> Phrase:
-    """Return the title, in the present tense if the files do not show an end."""
-    words = {
-        "sides": listed(listed(side) for side in partition.sides),
-        "time": clock(partition.begin_us),
-        "names": listed(names),
-    }
-    if partition.end_us is None and names and seconds is None:
-        return Phrase(
-            "Split brain: {sides} have been running as separate clusters since {time}, and both are running {names}",
-            **words,
-        )
-    until = Phrase(" to {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
-    ran = (
-        Phrase(", and both ran {names} for {seconds} s", names=listed(names), seconds=f"{seconds:.0f}")
-        if names and seconds
-        else Phrase(", and both ran {names}", names=listed(names))
-        if names
-        else ""
-    )
+def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
+    if not names:
+        return Phrase("Split brain: {split}, and each side had its own DC", split=headline(incident, split))
     return Phrase(
-        "Split brain: {sides} ran as separate clusters from {time}{until}{ran}", until=until, ran=ran, **words
+        "Split brain: {split}, and both sides ran {names}",
+        split=headline(incident, split),
+        names=listed(names, _MOST_NAMED),
     )
 
 
 def _split(incident: Incident, partition: Partition) -> Finding:
-    joined_again = Phrase(
-        "When the nodes reconnected, resources that were running on both sides were stopped and started on one node."
-    )
-    names, seconds = _double_resources(incident, partition)
+    names, split = _double_resources(incident, partition), fact_of_partition(incident, partition)
     return Finding(
         severity="warning" if partition.end_us is not None and is_stopped_on_all_nodes(incident) else "error",
         confidence="certain" if names or partition.active_twice_events else "likely",
-        title=_split_title(partition, names, seconds),
+        title=_split_title(incident, split, names),
         cause=Phrase.joined(_split_cause(incident, partition)),
-        parts=(Part(Aspect.IMPACT, joined_again),) if names and partition.end_us is not None else (),
+        parts=tuple(fact_parts(incident, links_of_split(incident, partition))),
         resource=names[0] if names else None,
-        claim=Claim(resources=tuple(names), includes_quorum=not stops_without_quorum(incident)),
+        claim=Claim(resources=tuple(names), includes_quorum=not stops_without_quorum(incident), facts=ids_of(split)),
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
             *(_join_sides(incident, partition, names) if partition.end_us is None else ()),
-            Phrase("Repair the cluster network, and add a second link.")
-            if partition.end_us is not None
-            else Phrase("Give the cluster a second link."),
+            *([] if partition.end_us is None else [Phrase("Repair the cluster network.")]),
+            *second_link(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
             Phrase("Then check the data of {names} for writes made on both sides.", names=listed(names))
@@ -147,15 +127,21 @@ def _split(incident: Incident, partition: Partition) -> Finding:
 
 
 def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
-    down = links_lost(incident, partition.begin_us)
-    yield Phrase("The nodes lost contact with each other, but none of them was down: each kept writing its log.")
-    if down:
-        yield Phrase("The network links had gone down at {time}.", time=clock(down[0].time_us))
-    yield from stood_still(incident, partition)
+    yield from frozen_hosts(incident, partition)
     if fencing_is_off(incident):
         yield Phrase("Fencing is off, so neither partition confirmed that the other was down.")
     if not stops_without_quorum(incident):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
+
+
+def frozen_hosts(incident: Incident, partition: Partition) -> Iterator[str]:
+    """Yield a sentence for each host that reported a pause at the time of a split."""
+    for event in paused(incident, partition):
+        yield Phrase(
+            "{writer} had been frozen for {seconds} s.",
+            writer=event.writer,
+            seconds=f"{milliseconds(event) / SECOND_MS:.1f}",
+        )
 
 
 def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
@@ -182,8 +168,7 @@ def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> I
     yield stop_cluster(incident, given_up)
     yield from _find_fault(incident)
     yield Phrase(
-        "Once the network is working again, save or merge what the stopped side has written since {time}, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
-        time=clock(partition.begin_us),
+        "Once the network is working again, save or merge what the stopped side has written since the split, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
     )
     yield (
         Phrase("Then start the cluster there, which also starts corosync:")
@@ -204,10 +189,9 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         if _is_address(incident, later.resource):
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
-                "{node} was the last to start {resource}, at {time}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
+                "{node} was the last to start {resource}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
                 node=later.node,
                 resource=later.resource,
-                time=clock(later.begin_us),
             )
             address = (parameters_of(incident, later.resource) or {}).get("ip")
             yield networking.NEIGHBOUR.given(ip=address).on(Phrase("a client"))
@@ -236,26 +220,25 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
     down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
-    title = (
-        Phrase("{nodes} are running as separate clusters: each considers the other offline", nodes=nodes)
-        if separated.mutual
-        else Phrase("{nodes} are running as separate clusters: they cannot see each other", nodes=nodes)
-    )
-    if separated.refused:
-        title += Phrase(", and refuses its packets")
-    for line in separated.loopbacks[:1]:
-        words = {"node": line.writer, "address": str(address_in(line))}
-        title += Phrase(", and corosync on {node} uses the loopback address {address}", **words)
+    title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_why_separate(separated))
+    states = [
+        *facts_of(incident, Kind.NO_QUORUM),
+        *(fact for name in down for fact in of_resource(incident, name, Kind.DOWN)),
+    ]
     has_cause = separated.refused or separated.loopbacks
     return Finding(
-        claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
+        claim=Claim(
+            resources=tuple(down),
+            nodes=tuple(separated.nodes),
+            includes_quorum=bool(down),
+            facts=ids_of(*(fact for fact in states if fact.lasts)),
+        ),
         confidence="likely" if not separated.mutual else "certain" if has_cause else OPEN_CAUSE,
         title=title,
         cause=Phrase.joined(_separation(incident, separated)),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
-            Part(Aspect.IMPACT, _on_both_sides(incident, separated)),
-            Part(Aspect.IMPACT, _not_started(down) if down else ""),
+            Part(Aspect.MEANING, _on_both_sides(incident, separated)),
         ),
         node=separated.nodes[1],
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
@@ -264,6 +247,16 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
         verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
+
+
+def _why_separate(separated: SeparatedNodes) -> Phrase:
+    for line in separated.loopbacks[:1]:
+        return Phrase(
+            "corosync on {node} uses the loopback address {address}", node=line.writer, address=str(address_in(line))
+        )
+    if separated.refused:
+        return Phrase("each refuses the other's packets")
+    return Phrase("each considers the other offline") if separated.mutual else Phrase("they cannot see each other")
 
 
 def _first_complaints(incident: Incident, separated: SeparatedNodes) -> list[Event]:
@@ -289,9 +282,8 @@ def _separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
         yield Phrase("/etc/corosync/authkey differs between {one} and {other}.", **nodes)
     elif separated.refused:
         yield Phrase(
-            "Since {time}, corosync has been unable to decrypt the packets from the other node. The key"
+            "corosync cannot decrypt the packets from the other node. The key"
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
-            time=clock(separated.refused[0].time_us),
         )
     if separated.by_members:
         yield Phrase(
@@ -313,15 +305,6 @@ def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
         name for name in map(base_name, twice) if serves(incident, name) and name not in multi_node_resources(incident)
     )
     return Phrase("This is a split brain: both nodes run {resources}.", resources=some(names)) if names else ""
-
-
-def _not_started(down: list[str]) -> str:
-    return Phrase.counted(
-        "So there is no quorum, and {resources} is not started.",
-        "So there is no quorum, and {resources} are not started.",
-        len(down),
-        resources=some(down),
-    )
 
 
 def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:

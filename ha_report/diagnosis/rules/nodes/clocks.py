@@ -50,7 +50,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
             duration=_duration(abs(difference_s)),
             direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
-        parts=(Part(Aspect.IMPACT, impact),),
+        parts=(Part(Aspect.MEANING, impact),),
         node=node.name,
         evidence=quotes(incident, [node.source]),
         remedy=(
@@ -100,7 +100,7 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
                     node=node,
                     sooner=Phrase("earlier") if middle < 0 else Phrase("later"),
                 ),
-                parts=(Part(Aspect.IMPACT, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
+                parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(incident, lines[dc, node]),

@@ -49,7 +49,7 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         title=Phrase(
             "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
         ),
-        parts=(Part(Aspect.IMPACT, impact),),
+        parts=(Part(Aspect.MEANING, impact),),
         node=node,
         evidence=quotes(incident, [disk.source]),
         remedy=(

@@ -4,7 +4,6 @@ Sources in Linux: kernel/hung_task.c, `die()` of each architecture, lib/bug.c, n
 Pacemaker, for processes that survive SIGKILL.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
@@ -12,25 +11,26 @@ from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.told_facts import fact_parts, ids_of
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import events_of, logged_by, quotes
+from ha_report.incident.event_lookups import events_of, logged_during, quotes
+from ha_report.incident.facts.listing import during, following
+from ha_report.incident.facts.model import Kind, order_of
+from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
-from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.hangs import hangs_among
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed
-from ha_report.times import SECOND, utc
+from ha_report.incident.phrases import listed
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_TOGETHER = 120 * SECOND  # between timeouts that have one reason
 _SIGNS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
-_BEFORE, _AFTER = 300 * SECOND, 600 * SECOND  # the kernel reports a blocked process after two minutes
 _SEVERAL = 2
 _MOST_NAMED = 5
 _TRACE = 70  # lines of a kernel's report after its first
-_JUST_BEFORE = 600 * SECOND
 _FUNCTION = when_used(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
 _PLACE = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
 _PROCESS = when_used(r"\b[Cc]omm: (?P<name>\S+)")
@@ -50,32 +50,12 @@ def node_hung(incident: Incident) -> Iterator[Finding]:
 
     The resources are then not the cause, and longer timeouts would not help.
     """
-    for node, group in _timed_out_together(incident):
-        first_us, last_us = group[0].time_us or 0, group[-1].time_us or 0
-        signs = logged_by(incident, node, first_us - _BEFORE, last_us + _AFTER, *_SIGNS)
+    timeouts = (failure for failure in failures(incident) if failure.timed_out and not _is_explained(incident, failure))
+    for node, group, span in hangs_among(timeouts):
+        signs = logged_during(incident, node, span, *_SIGNS)
         unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
         if len(unkillable) >= _SEVERAL or any(event.kind != "process-unkillable" for event in signs):
             yield _hung(incident, node, group, signs)
-
-
-def _timed_out_together(incident: Incident) -> Iterator[tuple[str, list[Failure]]]:
-    """Yield the timeouts of at least two resources on a node within two minutes, without those whose reason is known."""
-    of_nodes: dict[str, list[Failure]] = defaultdict(list)
-    for failure in failures(incident):
-        if failure.timed_out and failure.node and failure.time_us is not None and not _is_explained(incident, failure):
-            of_nodes[failure.node].append(failure)
-    for node, found in of_nodes.items():
-        groups: list[list[Failure]] = []
-        for failure in sorted(found, key=_time):
-            if groups and _time(failure) - _time(groups[-1][-1]) <= _TOGETHER:
-                groups[-1].append(failure)
-            else:
-                groups.append([failure])
-        yield from ((node, group) for group in groups if len({failure.resource for failure in group}) >= _SEVERAL)
-
-
-def _time(failure: Failure) -> int:
-    return failure.time_us or 0
 
 
 def _is_explained(incident: Incident, failure: Failure) -> bool:
@@ -88,13 +68,10 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
     frame = _waits_in(incident, signs)
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
-        claim=Claim(resources=tuple(names)),
+        claim=Claim(resources=tuple(names), facts=ids_of(*(failed_facts(incident)[failure] for failure in group))),
         confidence="certain",
         title=Phrase(
-            "{node} has been hung since {time}: {resources} timed out there together",
-            node=node,
-            time=clock(group[0].time_us),
-            resources=listed(names),
+            "{node} hung: {resources} timed out there together", node=node, resources=listed(names, _MOST_NAMED)
         ),
         cause=Phrase.joined(_reasons(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
@@ -186,11 +163,11 @@ def _bug(incident: Incident, event: Event) -> Finding:
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
-    fenced = [
-        fencing
-        for fencing in fencings(incident)
-        if fencing.done and event.time_us is not None and 0 <= event.time_us - fencing.end_us <= _JUST_BEFORE
-    ]
+    away = during(incident, (event.time_us, event.time_us), Kind.ABSENT) if event.time_us else []
+    others = [absent for absent in away if absent.node != event.writer and order_of(absent) <= (event.time_us or 0)]
+    fenced = (
+        following(incident, others[-1], Kind.FENCED) if others else []
+    )  # a shared file system then replays its journal
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
@@ -198,19 +175,13 @@ def _bug(incident: Incident, event: Event) -> Finding:
     cause = [
         Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
         Phrase("It happened in the function {function}.", function=function) if function else "",
-        *(
-            Phrase("{node} had been fenced just before, at {time}.", node=fencing.node, time=clock(fencing.end_us))
-            for fencing in fenced
-        ),
     ]
     return Finding(
         confidence="certain",
-        title=Phrase(
-            "The kernel on {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
-        )
+        title=Phrase("The kernel on {node} hit a bug in {part}", node=node, part=part)
         + (Phrase(", in the process {process}", process=named[0][1]) if named else ""),
         cause=Phrase.joined(cause),
-        parts=(Part(Aspect.IMPACT, impact),),
+        parts=(*fact_parts(incident, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,
         time=utc(event.time_us),
         evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in named)),

@@ -37,7 +37,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
                 " corosync derives the id from the node's address. Nothing is wrong with {name} itself.",
                 name=node.name,
             ),
-            parts=(Part(Aspect.IMPACT, risk),)
+            parts=(Part(Aspect.MEANING, risk),)
             if "unclean" in node.state.lower() and not fencing_is_off(incident)
             else (),
             node=node.name,

@@ -3,20 +3,21 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
-from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.told_facts import ids_of, until_fenced
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.episodes import lasting_absence
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, NodeState, Snapshot
-from ha_report.incident.nodes.fence_devices import failed_devices, waiting_resources
+from ha_report.incident.nodes.fence_devices import failed_devices
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import other_names
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -69,7 +70,7 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
         title=Phrase(
             "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
         ),
-        parts=(Part(Aspect.OPEN, reasons), Part(Aspect.IMPACT, Phrase("It runs no resources in this state."))),
+        parts=(Part(Aspect.OPEN, reasons),),
         node=node.name,
         evidence=line_of(incident, node.name, "pending"),
         remedy=(
@@ -110,7 +111,10 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         confidence="likely" if lost else "possible",
         title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
         parts=() if stopped or silent else (Part(Aspect.OPEN, unknown),),
-        claim=Claim(depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE),
+        claim=Claim(
+            depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE,
+            facts=ids_of(lasting_absence(incident, name)) if stopped or lost else (),
+        ),
         node=name,
         time=utc(stopped[0].time_us if stopped else shown[-1].time_us if shown and not lost else None),
         evidence=quotes(incident, [*stopped, *silent, *lost]) or _shown_offline(incident, name),
@@ -120,11 +124,10 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         ),
     )
     if stopped and stopped[0].reason:
-        words = {"name": name, "time": clock(stopped[0].time_us), "status": stopped[0].reason}
-        title = Phrase("corosync exited on {name} at {time} with status {status}", **words)
+        title = Phrase("corosync exited on {name} with status {status}", name=name, status=stopped[0].reason)
         cause = Phrase("It exited because of an error, which the preceding log lines show.")
     elif stopped:
-        title = Phrase("The cluster was stopped on {name} at {time}", name=name, time=clock(stopped[0].time_us))
+        title = Phrase("The cluster was stopped on {name}", name=name)
         cause = Phrase("Its own log shows the cluster daemons shutting down.")
         return finding._replace(
             severity="error" if silent else "notice", confidence="certain", title=title, cause=cause
@@ -157,7 +160,8 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
         )
         if is_member
         else Phrase("The cluster lost contact with it."),
-        parts=(until_fenced(node.name, waiting_resources(incident, node.name)),),
+        parts=(until_fenced(incident, node.name),),
+        claim=Claim(facts=ids_of(lasting_absence(incident, node.name))),
         node=node.name,
         time=utc(snapshot.time_us),
         evidence=_shown_offline(incident, node.name),

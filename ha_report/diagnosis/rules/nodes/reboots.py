@@ -1,23 +1,22 @@
 """Machines that rebooted without the other nodes telling why, and those that are up but outside the cluster."""
 
 from collections.abc import Iterator
+from functools import partial
 
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.impact.booted_nodes import (
-    cause_of_end,
-    look_outside,
-    not_enabled,
-    rejoin,
-    silent_end,
-    title_of_shutdown,
-    what_followed,
-    who_asked,
-)
+from ha_report.diagnosis.advice.absent_nodes import look_outside, rejoin
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, with_requester_named
+from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.episodes import fact_of_boot
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.boot_ends import BootEnd, Ending, Request, boot_ends
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
@@ -25,9 +24,10 @@ from ha_report.incident.history.present import Outside, outside_cluster, rejoine
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.node_trouble import trouble_of_boot
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
-from ha_report.incident.phrases import clock
+from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -43,55 +43,65 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
     for end in boot_ends(incident).values():
         before, left = state_before(incident, end.boot.node, end.boot.time_us), end.departure
         was_member = before is not None and (before not in AWAY or before == Membership.CUT_OFF)
+        has_cause = end.how in (Ending.PANIC, Ending.WATCHDOG)
         if left is None and end.request:
             yield from [_requested(incident, end)] if before else ()
-        elif left is None and end.how is not Ending.FENCING and (was_member or cause_of_end(end)):
+        elif left is None and end.how is not Ending.FENCING and (was_member or has_cause):
             yield _went_down(incident, end, "error")
-        elif left and cause_of_end(end) and (left.kind != "lost" or causing_death(incident, left)):
+        elif left and has_cause and (left.kind != "lost" or causing_death(incident, left)):
             yield _went_down(incident, end, "error" if end.panic else "warning")
 
 
+def _first_fact(incident: Incident, end: BootEnd) -> Fact:
+    """Return the absence that began when the machine went down; the boot, if the node had left the cluster before."""
+    absence = absence_at(incident, end.boot.node, end.boot.time_us)
+    is_first = absence is not None and absence.boots[:1] == (end,)
+    if absence and is_first and absence.onset.value == end.how.value and end.how is not Ending.UNKNOWN:
+        return absent_facts(incident)[absence]
+    return fact_of_boot(incident, end.boot)
+
+
+def _title(incident: Incident, fact: Fact, why: str) -> Phrase:
+    if fact.kind is Kind.ABSENT:
+        return loss_headline(incident, fact, why)
+    return Phrase("{title} after {why}", title=headline(incident, fact), why=why)
+
+
 def _requested(incident: Incident, end: BootEnd) -> Finding:
-    return Finding(
+    fact = _first_fact(incident, end)
+    draft = Finding(
         severity="notice",
         confidence="certain",
-        title=title_of_shutdown(end.boot.node, end.time_us, end.request),
-        parts=(*(who_asked(end.request) if end.request else ()), what_followed(incident, end.boot)),
+        title=headline(incident, fact)
+        if fact.kind is Kind.ABSENT
+        else _title(incident, fact, Phrase("a clean shutdown")),
         node=end.boot.node,
         time=utc(end.time_us),
         evidence=quotes(incident, end.sources),
+        claim=Claim(facts=ids_of(fact)),
     )
+    return with_requester_named(incident, draft, trouble_of_boot(end), fact)
 
 
 def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
-    node, cause, outside = end.boot.node, cause_of_end(end), outside_cluster(incident, end.boot.node)
-    words = {"node": node, "time": clock(end.boot.time_us)}
-    if cause:
-        title = Phrase("{node} rebooted at {time}: {fault}", fault=cause.clause, **words)
-    elif end.how is Ending.ABRUPT:
-        title = Phrase("{node} rebooted at {time} without a shutdown: it crashed, was reset or lost power", **words)
-    else:
-        title = Phrase("{node} rebooted at {time} while it was running the cluster", **words)
-    return Finding(
-        severity=severity if end.how is not Ending.UNKNOWN else "warning",
-        confidence=cause.confidence if cause else OPEN_CAUSE,
-        title=title,
-        cause=cause.cause if cause else "",
-        parts=(
-            *(() if cause else silent_end(incident, end)),
-            *([what_followed(incident, end.boot)] if outside and outside.boot == end.boot else ()),
-        ),
+    node, fact, is_logged = end.boot.node, _first_fact(incident, end), end.how is not Ending.UNKNOWN
+    frame = Frame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
+    why = Phrase("it crashed, was reset or lost power") if is_logged else Phrase("it went down as a cluster member")
+    draft = Finding(
+        severity=severity if is_logged else "warning",
+        confidence=OPEN_CAUSE,
+        title=frame.title_for(why),
+        parts=(silent_end(incident, end),),
         node=node,
         time=utc(end.time_us),
         evidence=quotes(incident, [*end.sources, end.boot.source]),
-        remedy=(*(cause.fix if cause else look_outside(incident, end)), *rejoin(incident, node, end.boot.time_us)),
+        remedy=(*look_outside(incident, end), *frame.after),
         verify=(watch(incident),),
         claim=Claim(
-            depth=Depth.CAUSE if cause else Depth.FAILURE,
-            faulty=cause.thing if cause else None,
-            over_us=rejoined_after_boot(incident, node, end.boot.time_us),
+            depth=Depth.FAILURE, over_us=rejoined_after_boot(incident, node, end.boot.time_us), facts=ids_of(fact)
         ),
     )
+    return investigated(incident, draft, trouble_of_boot(end), frame)
 
 
 @rule("node-outside", until_node_returns=True)
@@ -117,7 +127,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
         system.UNIT_FILE.given(unit=job).on(node),
     )
-    why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
+    why = _not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
         Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
         if outside.is_known
@@ -130,7 +140,6 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         parts=(
             *(_before_boot(incident, boot, request) if boot else ()),
             *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
-            Part(Aspect.IMPACT, Phrase("It cannot take over any resources until it has joined.")),
         ),
         node=node,
         time=utc(boot.time_us if boot else None),
@@ -147,6 +156,16 @@ def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Ite
         for line in system_lines(incident, boot.node, request.time_us, _SWITCHED_OFF)[:1]:
             yield Part(Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=words_of(line)), (line,))
     if request and request.reason:
-        sentence = Phrase("It was shut down at {time}: {why}.", time=clock(request.time_us), why=request.reason)
+        sentence = Phrase("The reason for the boot: {why}.", why=request.reason)
         yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))
-    yield Part(Aspect.IMPACT, Phrase("It booted at {time}.", time=clock(boot.time_us)))
+    yield from fact_parts(incident, [fact_of_boot(incident, boot)], Aspect.IMPACT)
+
+
+def _not_enabled(outside: Outside) -> Phrase:
+    """Return the clause on the units that keep the cluster from starting at boot."""
+    names = [unit.name.removesuffix(".service") for unit in outside.disabled]
+    if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:
+        return Phrase.counted("{units} is masked", "{units} are masked", len(masked), units=listed(masked))
+    return Phrase.counted(
+        "{units} is not enabled at boot", "{units} are not enabled at boot", len(names), units=listed(names)
+    )

@@ -106,7 +106,7 @@ def _why_not_covered(files: list[InputFile], time_us: int) -> str:
 
 
 def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
-    parts = (Part(Aspect.IMPACT, impact),)
+    parts = (Part(Aspect.MEANING, impact),)
     return Finding(
         severity="notice", confidence="certain", title=title, cause=cause, node=node, remedy=remedy, parts=parts
     )
@@ -124,15 +124,14 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
             severity="notice",
             confidence="certain",
             title=Phrase(
-                "{lost} lines from {node} were dropped by its logging service, first at {time}",
+                "{lost} lines from {node} were dropped by its logging service",
                 lost=lost or Phrase("Some"),
                 node=node or Phrase("a node"),
-                time=clock(events[0].time_us),
             ),
             cause=Phrase("The logging service applies a rate limit."),
             parts=(
                 Part(
-                    Aspect.IMPACT,
+                    Aspect.MEANING,
                     Phrase("Lines about a failure may be missing. The detail log (pacemaker.log) is not limited."),
                 ),
             ),

@@ -1,0 +1,131 @@
+"""What each device answered when it failed to fence a node.  With fencing levels, the cluster tries several in turn."""
+
+from typing import NamedTuple
+
+from ha_report.diagnosis.rules.fencing.fence_device_failures import answer_of, has_answer, type_for_tests
+from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON
+from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
+from ha_report.incident.configuration_lookups import agent_of, agent_type
+from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
+from ha_report.incident.facts.episodes import failure_of_fencing
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fence_devices import device_for, has_worked, program_of, statements_of
+from ha_report.incident.nodes.fencing import Fencing
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.trouble import Trouble
+from ha_report.translation import Phrase
+
+_TIMED_OUT = when_used(r"(?i)timed? ?out|timer expired")
+# Messages of the fencer that say no more than that the fencing failed.
+_EMPTY = ("done", "complete", "error", "failed", "error occurred", "agent returned error", "generic pacemaker error")
+
+
+class DeviceAttempt(NamedTuple):
+    """The failed attempts of one device to fence a node, with everything that can explain them."""
+
+    fencing: Fencing
+    device: str | None
+    answers: tuple[Event, ...]  # the fencer's lines on its results
+    failures: tuple[Failure, ...]  # of the device's own start or monitor
+    trouble: Trouble
+    timed_out: bool
+
+    @property
+    def failed_before(self) -> Failure | None:
+        """The first failure of the device before the fencing."""
+        return next((each for each in self.failures if (each.time_us or END_OF_TIME) < self.fencing.begin_us), None)
+
+
+def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
+    """Return an attempt for each device that failed, in the order in which they were tried; one if no line names any."""
+    broken = [failure for failure in failures(incident) if failure.is_fence_device]
+    only_broken = broken[0].resource if len({failure.resource for failure in broken}) == 1 else None
+    devices = fencing.devices or [device_for(incident, fencing.node) or only_broken]
+    return [
+        _attempt(incident, fencing, device, tuple(each for each in broken if device in (None, each.resource)))
+        for device in devices
+    ]
+
+
+def _attempt(incident: Incident, fencing: Fencing, device: str | None, broken: tuple[Failure, ...]) -> DeviceAttempt:
+    answers, lines, timed_out = fencing.device_lines, fencing.agent_lines, fencing.timed_out
+    if len(fencing.devices) > 1:
+        answers = tuple(answer for answer in answers if answer.value == device)
+        lines = tuple(line for line in lines if _speaker(incident, fencing, line) == device)
+        timed_out = any(_TIMED_OUT.search(answer.text) for answer in answers)
+    lines = lines or tuple(event for failure in broken for event in statements_of(incident, failure))
+    writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
+    reasons = [
+        *(failure.reason for failure in broken),
+        *(each.reason for each in fencing.results if fencing.only_listed),
+    ]
+    trouble = troubles.of_fencing(incident, lines, device, writer, fencing.node, reasons)
+    if not (has_answer(incident, trouble) or broken or timed_out):
+        trouble = troubles.of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
+    return DeviceAttempt(fencing, device, answers, broken, trouble, timed_out)
+
+
+def _speaker(incident: Incident, fencing: Fencing, line: Event) -> str | None:
+    """Return the device whose agent wrote a line.  Of several with the same agent, it is the one that answered next."""
+    program = program_of(line)
+    named = [name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))]
+    if len(named) == 1:
+        return named[0]
+    answers = [
+        each for each in fencing.device_lines if each.value in (named or fencing.devices) and each.writer == line.writer
+    ]
+    of_process = (each for each in answers if line.pid and f"[{line.pid}]" in each.text)
+    later = (
+        each
+        for each in answers
+        if (each.line > line.line if each.file == line.file else time_or_end(each) >= time_or_end(line))
+    )
+    answer = next(of_process, None) or next(later, None)
+    return answer.value if answer else None
+
+
+def given_up(incident: Incident, fencing: Fencing) -> list[Event]:
+    """Return the lines in which the controller gave up on a fencing."""
+    failed = failure_of_fencing(incident, fencing)
+    writers = dict.fromkeys(result.writer for result in fencing.results)
+    events = (
+        each
+        for node in writers
+        for each in logged_during(incident, node, failed.span if failed else None, "fencing-given-up")
+    )
+    return [event for event in events if event.node == fencing.node]
+
+
+def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
+    """Return the reason that the cluster and the device give; None if there is none."""
+    device, fencing, reason = attempt.device, attempt.fencing, answer_of(attempt.trouble)
+    if device == PASSES_ON:
+        return Phrase("cman passed the request to Pacemaker, which reported an error")
+    if reason is not None:
+        return _said_by(device, reason)
+    tests = type_for_tests(incident, device)
+    if tests:
+        return Phrase(
+            "a fence device of type {agent} is meant for testing, and cannot fence a node that is down", agent=tests
+        )
+    before = attempt.failed_before
+    if device and before is not None and not has_worked(incident, device):
+        return Phrase(
+            "the {operation} of its fence device {device} had already failed",
+            device=device,
+            operation=before.operation,
+        )
+    if attempt.timed_out:
+        return Phrase("{device} did not finish in time", device=device or Phrase("the fence device"))
+    reasons = [line.reason for line in fencing.results if fencing.only_listed]
+    for words in (*reasons, *(line.status for line in attempt.answers)):
+        if words and words.lower() not in _EMPTY:
+            return _said_by(device, words)
+    return Phrase("{device} failed", device=device) if device else None
+
+
+def _said_by(device: str | None, words: str) -> str:
+    return Phrase("{device} says: {words}", device=device, words=words) if device else words

@@ -1,0 +1,43 @@
+"""What the rules on nodes say of a machine that was shut down, or whose log just ends."""
+
+from functools import partial
+
+from ha_report.diagnosis.explained_finding import Frame, investigated
+from ha_report.diagnosis.told_facts import headline
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.boot_ends import BootEnd, Ending
+from ha_report.incident.incident import Incident
+from ha_report.incident.node_trouble import NodeTrouble
+from ha_report.translation import Phrase
+
+
+def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:
+    """Return the finding on a shutdown with who asked for it, or with what is known instead."""
+    request = trouble.request
+    if request and request.reason:
+        return investigated(incident, draft, trouble, Frame(partial(headline, incident, fact), after=draft.remedy))
+    if request and (request.of_machine or request.job):
+        sentence = Phrase.joined([Phrase("These files do not show who asked for it."), request.login or ""])
+        return draft._replace(parts=(Part(Aspect.OPEN, sentence),))
+    return draft
+
+
+def silent_end(incident: Incident, end: BootEnd) -> Part:
+    """Return what is known of a machine whose log just ends."""
+    if end.how is Ending.UNKNOWN:
+        return Part(Aspect.OPEN, Phrase("These files do not have its last lines before the boot."))
+    sentence = Phrase(
+        "Its system log ends with no record of a shutdown or a reset, and these files have no crash dump."
+        " A freeze or a loss of power leaves none."
+    )
+    return Part(Aspect.OPEN, sentence, quotes(incident, end.sources))
+
+
+def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
+    """Return the title on a lost node.  The clause names a panic or the watchdog itself, and its "it" is that node."""
+    if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
+        absent = absent._replace(how=Onset.LOST.value, others=())
+    return headline(incident, absent, why)
