@@ -43,7 +43,7 @@ def findings_in_words(
     for number in order:
         finding = _with_monitor(incident, claims[number], monitors.get(number))
         if number in causes:
-            finding = _with_cause(finding, claims[causes[number]], order.index(causes[number]))
+            finding = _with_cause(incident, finding, claims[causes[number]], order.index(causes[number]))
         findings.append(with_misspelt_node(incident, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
         _add_once(incident, findings, addition)
@@ -130,7 +130,7 @@ def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -
     return explaining(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
 
-def _with_cause(effect: Finding, cause: Finding, place: int) -> Finding:
+def _with_cause(incident: Incident, effect: Finding, cause: Finding, place: int) -> Finding:
     """Return a finding with its cause, unless it quotes that already; one that only knows a state takes the remedy of the cause, too."""
     if cause.evidence and cause.evidence[0] in effect.evidence:
         return effect
@@ -138,6 +138,10 @@ def _with_cause(effect: Finding, cause: Finding, place: int) -> Finding:
     linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps
+        if cause.claim.is_cause_unknown and any(
+            fact_with_id(incident, each).kind is Kind.FENCED for each in cause.claim.facts
+        ):
+            return effect
         sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]), remedy=(*effect.remedy, *cause.remedy))
     if effect.claim.depth != Depth.STATE:

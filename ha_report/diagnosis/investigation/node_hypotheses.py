@@ -48,7 +48,7 @@ def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> l
 def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
-        yield Hypothesis(Basis.FAULT, "certain", request.reason, sources=lines(*request.sources))
+        yield Hypothesis(Basis.FAULT, "certain", request.reason, sources=lines(*request.sources), thing=request.reason)
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _of_panic(node, panic)
     elif end and end.how is Ending.WATCHDOG:
@@ -117,7 +117,7 @@ def _of_panic(node: str, panic: Panic) -> Hypothesis:
 def _of_watchdog(end: BootEnd) -> Hypothesis:
     node, fix = end.boot.node, tuple(_after_watchdog(end))
     if "disk" in end.lacked:
-        clause = Phrase("sbd had lost its disk, and the watchdog reset the machine")
+        clause = Phrase("sbd had lost its disk, so the machine was reset by its watchdog")
         cause = Phrase("Without most of its disks, sbd keeps a node alive only while the cluster there is healthy.")
         if "quorum" in end.lacked:
             cause = Phrase.joined(

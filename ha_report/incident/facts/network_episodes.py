@@ -9,10 +9,10 @@ from ha_report.incident.facts.listing import during
 from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.facts.of_cluster import split_facts
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.absences import Onset, absence_at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.members_left import name_of
+from ha_report.incident.nodes.members_left import name_of, node_names
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCKS, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
 
@@ -60,8 +60,15 @@ def last_silences(incident: Incident) -> Iterator[Silence]:
     for own in grouped(reports, lambda event: event.writer).values():
         for report in _unanswered(own):
             time_us = report.time_us
-            if time_us is not None and not episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)):
+            if time_us is not None and not _is_explained(incident, report, time_us):
                 yield Silence(report, during(incident, (time_us, time_us + LONGEST_TOKEN), Kind.FENCED))
+
+
+def _is_explained(incident: Incident, report: Event, time_us: int) -> bool:
+    """Say whether a loss was reported in time, or the files show how the silent node had left."""
+    absence = absence_at(incident, node_names(incident).get(report.value or ""), time_us)
+    has_left = absence is not None and absence.onset is not Onset.UNKNOWN
+    return has_left or bool(episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)))
 
 
 def _unanswered(events: list[Event]) -> list[Event]:

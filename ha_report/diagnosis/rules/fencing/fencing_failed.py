@@ -11,7 +11,6 @@ from ha_report.diagnosis.advice import (
     confirm_off,
     fence_again,
     fencing_history,
-    is_command,
 )
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.build_finding import joined
@@ -38,7 +37,7 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
 )
 from ha_report.diagnosis.told_facts import fact_parts, ids_of, until_fenced, with_reason
 from ha_report.incident.configuration_lookups import agent_of, agent_type, fencing_option
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import (
     end_of_wait,
     episodes,
@@ -86,7 +85,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     yield from not_unfenced(incident)
     if not any(_is_open(fencing) for fencing in nodes):
         yield from handlers_alone(incident)
-    if not nodes:
+    if not (nodes or events_of(incident, "unfencing-failed")):
         yield from errors_without_failure(incident)
 
 
@@ -158,7 +157,10 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=(*joined(finding.evidence, quotes(incident, sources)), *joined(broken)),
-        remedy=tuple(dict.fromkeys((*finding.remedy, *_after_repair(incident, fencing, failed)))),
+        remedy=(
+            *finding.remedy,
+            *(step for step in _after_repair(incident, fencing, failed) if step not in finding.remedy),
+        ),
         claim=finding.claim._replace(facts=ids_of(failed), over_us=end_of_wait(incident, fencing)),
     )
 
@@ -187,7 +189,8 @@ def _verdict(incident: Incident, attempt: DeviceAttempt) -> Finding:
     def title_for(clause: str) -> str:
         return Phrase("{why} ({device})", device=device, why=clause) if device else clause
 
-    return with_explanation(incident, draft, trouble, title_for, after)
+    verdict = with_explanation(incident, draft, trouble, title_for, after)
+    return verdict._replace(remedy=tuple(dict.fromkeys(verdict.remedy)))
 
 
 def _of_levels(verdicts: list[Finding]) -> Finding:
@@ -203,16 +206,24 @@ def _of_levels(verdicts: list[Finding]) -> Finding:
         ),
         title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),
-        parts=tuple(part for verdict in verdicts for part in verdict.parts),
+        parts=tuple(_with_speaker(part, verdict.resource) for verdict in verdicts for part in verdict.parts),
         evidence=tuple(line for verdict in verdicts for line in verdict.evidence),
         remedy=tuple(step for verdict in verdicts for step in _for_device(verdict)),
         claim=first.claim._replace(resources=devices),
     )
 
 
-def _for_device(verdict: Finding) -> Iterator[str]:
-    for step in verdict.remedy:
-        yield step if is_command(step) else Phrase("{device}: {why}", device=verdict.resource, why=step)
+def _with_speaker(part: Part, device: str | None) -> Part:
+    return (
+        part._replace(sentence=Phrase("{device} says: {words}.", device=device, words=part.words))
+        if part.words
+        else part
+    )
+
+
+def _for_device(verdict: Finding) -> tuple[str, ...]:
+    first, *others = verdict.remedy
+    return Phrase("Repair {device}. {step}", device=verdict.resource, step=first), *others
 
 
 def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:

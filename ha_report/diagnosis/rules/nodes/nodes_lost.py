@@ -65,10 +65,10 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
         explained.add(episode.fact)
         if seen_only_by_cut_off(incident, departure) or causing_death(incident, departure) is not None:
             continue
-        if departure.kind != "fenced" and episode.onset is not Onset.FENCED:
-            yield _lost(incident, episode)
-        elif not is_fenced_for_failure(incident, episode):
-            yield _fenced(incident, episode)
+        was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
+        if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
+            continue
+        yield _fenced(incident, episode) if was_member else _lost(incident, episode)
     if separated_nodes(incident) is None:
         yield from offline_nodes(incident)
 
@@ -218,5 +218,5 @@ def _fenced(incident: Incident, episode: Episode) -> Finding:
             else Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node),
             *rejoin(incident, episode.node, departure.time_us),
         ),
-        claim=Claim(facts=ids_of(fact, episode.fact)),
+        claim=Claim(depth=Depth.CAUSE if reason or is_of_client else Depth.FAILURE, facts=ids_of(fact, episode.fact)),
     )

@@ -13,6 +13,7 @@ from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.episodes import fact_of_boot
+from ha_report.incident.facts.listing import during
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
@@ -46,10 +47,16 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
         has_cause = end.how in (Ending.PANIC, Ending.WATCHDOG)
         if left is None and end.request:
             yield from [_requested(incident, end)] if before else ()
-        elif left is None and end.how is not Ending.FENCING and (was_member or has_cause):
+        elif left is None and (has_cause or (was_member and not _was_fenced(incident, end))):
             yield _went_down(incident, end, "error")
         elif left and has_cause and (left.kind != "lost" or causing_death(incident, left)):
             yield _went_down(incident, end, "error" if end.panic else "warning")
+
+
+def _was_fenced(incident: Incident, end: BootEnd) -> bool:
+    """Say whether a machine was fenced between its last line and its boot."""
+    results = during(incident, (end.time_us, end.boot.time_us), Kind.FENCED, Kind.DEVICE_TRIED)
+    return end.how is Ending.FENCING or any(fact.node == end.boot.node and fact.how != "failed" for fact in results)
 
 
 def _first_fact(incident: Incident, end: BootEnd) -> Fact:
