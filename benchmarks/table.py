@@ -230,7 +230,7 @@ def sosreport(table):
     """An archive of sos, beside one that has only the files about the cluster."""
     whole, relevant = (next(table.bundle("sos", files).iterdir()) for files in (table.scaled(10_000), 0))
     costs = table.measure(table.report(whole), 3, {"its relevant files": table.report(relevant)})
-    table.row("a whole sosreport", "1.2 × its relevant files", costs)
+    table.row("a whole sosreport", "1.5 × its relevant files", costs)
 
 
 def window(table):

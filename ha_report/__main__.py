@@ -38,6 +38,7 @@ def _leave(statuses: list[int]) -> None:
 def _run() -> None:
     gc.set_threshold(ROWS_BETWEEN_COLLECTIONS)
     _end_on_signals_as_on_ctrl_c()
+    _start_unpacking(sys.argv[1:])
     # Here, as Ctrl-C may come during the imports.
     from ha_report.commands.main import main as commands  # noqa: PLC0415
     from ha_report.commands.screen import replace_unknown_characters  # noqa: PLC0415
@@ -58,6 +59,15 @@ def _run() -> None:
             what = problem.filename or "the output could not be written"
             _print_error(f"{what}: {problem.strerror}.")
         os._exit(1)  # without another attempt to write
+
+
+def _start_unpacking(arguments: list[str]) -> None:
+    """Let other cores decompress the first two archives of a report while this one loads the modules."""
+    archives = [word for word in arguments if word.endswith((".tar.xz", ".txz"))]
+    if archives and arguments[0] in ("analyze", "show", "audit", "why"):
+        from ha_report.files.read_ahead import start_early  # noqa: PLC0415
+
+        start_early(archives[:2])
 
 
 def _print_error(sentence: str) -> None:

@@ -4,6 +4,7 @@ from typing import BinaryIO
 
 from collectors.archives.limits import Limits
 from ha_report.files.compression import DAMAGE, Contents, decompressed
+from ha_report.files.read_ahead import ReadAhead
 
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 CUT_OFF = "the archive has no end marker, so it is truncated"
@@ -16,10 +17,10 @@ class Stop(Exception):  # no error: the limits end the reading here
 class Source:
     """The bytes of the tar inside the compression, up to damage or a limit."""
 
-    def __init__(self, file: BinaryIO, limits: Limits) -> None:
+    def __init__(self, file: BinaryIO, limits: Limits, ahead: ReadAhead | None = None) -> None:
         self.file = file
         self.limits = limits
-        self.stream = decompressed(file)
+        self.stream = ahead or decompressed(file)
         self.position = 0  # in the tar
         self.header_limit = HEADER_BYTES  # a header must end before this position
         self.holes = 0  # bytes of sparse files that are not in the tar
@@ -50,7 +51,7 @@ class Source:
 
     def packed(self) -> int:
         """Return how many compressed bytes were read."""
-        return self.stream.packed() if isinstance(self.stream, Contents) else self.file.tell()
+        return self.stream.packed() if isinstance(self.stream, Contents | ReadAhead) else self.file.tell()
 
     def excess(self, more: int) -> str | None:
         """Return why `more` bytes are too many for this archive, or None if they are not."""

@@ -13,6 +13,7 @@ from collectors.archives.source import Source
 from collectors.archives.tar_archive import TarUnpacking
 from collectors.archives.zip_archive import ZipSource, ZipUnpacking
 from ha_report.errors import UserError
+from ha_report.files.read_ahead import read_ahead
 
 NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
 
@@ -24,7 +25,7 @@ def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str
     Damage is noted in the result; UserError is raised if there is no room.
     """
     into.mkdir(parents=True, exist_ok=True)
-    with path.open("rb") as file, contextlib.closing(_source(file, limits)) as source:
+    with path.open("rb") as file, contextlib.closing(_source(path, file, limits)) as source:
         unpacking = ZipUnpacking if isinstance(source, ZipSource) else TarUnpacking
         try:
             return unpacking(source, into.resolve(), limits, wants).run()
@@ -39,7 +40,7 @@ def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str
             ) from error
 
 
-def _source(file: BinaryIO, limits: Limits) -> Source:
+def _source(path: Path, file: BinaryIO, limits: Limits) -> Source:
     head = file.read(BLOCK)
     file.seek(0)
-    return ZipSource(file, limits) if is_zip(head) else Source(file, limits)
+    return ZipSource(file, limits) if is_zip(head) else Source(file, limits, read_ahead(path))

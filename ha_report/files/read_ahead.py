@@ -1,0 +1,86 @@
+"""Decompresses a large xz archive in a thread, ahead of its reader.
+
+Decoding a sosreport takes nearly as long as all the rest of its report (0.4 s and 0.55 s in `make bench`), and half of
+that rest is spent on loading modules.  So the program starts the thread before it loads them.
+"""
+
+import io
+import threading
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from queue import Empty, Queue
+
+from ha_report.files.compression import MAGIC_BYTES, Contents, compression_of
+
+_LARGE_BYTES = 1 << 20  # of the compressed file
+_STEP_BYTES = 1 << 17  # of the same; after each step the thread waits for Python's lock, and decoders ask for only 8 kB
+_BLOCK_BYTES, _MOST_BLOCKS = 1 << 20, 32
+_started: dict[Path, "ReadAhead"] = {}
+
+
+class _LargeSteps(io.FileIO):
+    def read(self, _size: int | None = -1, /) -> bytes:
+        return super().read(_STEP_BYTES)
+
+
+class ReadAhead:
+    """The contents of an xz file; an error of the decoder is raised after all that came before it."""
+
+    def __init__(self, path: Path) -> None:
+        self._blocks: Queue[tuple[bytes, int] | Exception] = Queue(_MOST_BLOCKS)
+        self._block, self._packed = io.BytesIO(), 0
+        self._is_over = False
+        self._thread = threading.Thread(target=self._decode, args=(path,), daemon=True)
+        self._thread.start()
+
+    def read1(self, size: int) -> bytes:
+        """Return up to `size` bytes; none at the end."""
+        if (data := self._block.read(size)) or self._is_over:
+            return data
+        block = self._blocks.get()
+        if isinstance(block, Exception):
+            self._is_over = True
+            raise block
+        data, self._packed = block
+        self._block, self._is_over = io.BytesIO(data), not data
+        return self._block.read(size)
+
+    def packed(self) -> int:
+        """Return how many bytes of the file were read for what was given, or a few more."""
+        return self._packed
+
+    def close(self) -> None:
+        """End the thread."""
+        self._is_over = True
+        with suppress(Empty):
+            while True:
+                self._blocks.get_nowait()
+        self._thread.join()
+
+    def _decode(self, path: Path) -> None:
+        try:
+            with _LargeSteps(path) as file, Contents(file, "xz", fast=True) as stream:
+                while not self._is_over and (data := stream.read1(_BLOCK_BYTES)):
+                    self._blocks.put((data, stream.packed()))
+            self._blocks.put((b"", path.stat().st_size))
+        except Exception as problem:  # noqa: BLE001 - the reader raises it
+            self._blocks.put(problem)
+
+
+def start_early(paths: Iterable[str]) -> None:
+    """Begin to decompress those of the files for which that pays."""
+    for path in map(Path, paths):
+        if stream := read_ahead(path):
+            _started[path] = stream
+
+
+def read_ahead(path: Path) -> ReadAhead | None:
+    """Return the contents of a large xz file, which the caller must close; None for any other file."""
+    if path in _started:
+        return _started.pop(path)
+    with suppress(OSError):  # it is reported when the file is opened in the usual way
+        if path.stat().st_size >= _LARGE_BYTES:
+            with path.open("rb") as file:
+                return ReadAhead(path) if compression_of(file.read(MAGIC_BYTES)) == "xz" else None
+    return None
