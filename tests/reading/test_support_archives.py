@@ -5,6 +5,9 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import unit_on
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.jobs import jobs_before
+from ha_report.reading import read_incident
 from ha_report.times import SECOND
 from tests.archives import link
 from tests.reading.test_layouts import SOS, TOP, read_packed, tar_with, write
@@ -84,3 +87,19 @@ def test_a_closed_port_is_blamed_unless_the_nodes_have_had_contact(tmp_path, fil
         line for finding in findings if finding.rule == "cluster-network-setup" for line in finding.remedy
     )
     assert step in remedy if step else not remedy
+
+
+def test_the_job_of_a_timer_is_found_by_its_description(tmp_path):
+    lines = (
+        "systemd[1]: Starting Rotate log files...",
+        "systemd[1]: Starting Something else...",
+        "pacemaker-controld[9]: notice: Result of monitor operation for shop on node02: not running",
+    )
+    files = {
+        "sos_commands/host/hostname": "node02\n",
+        "sos_commands/systemd/systemctl_list-timers_--all": "n/a n/a logrotate.timer logrotate.service\n",
+        "usr/lib/systemd/system/logrotate.service": "[Unit]\nDescription=Rotate log files\n",
+        "var/log/messages": "".join(f"Nov 23 02:00:0{second} node02 {text}\n" for second, text in enumerate(lines)),
+    }
+    with read_incident([str(write(tmp_path, files))], None, print) as (incident, _):
+        assert [job.name for job in jobs_before(incident, failures(incident)[0])[0]] == ["Rotate log files"]

@@ -162,6 +162,13 @@ def test_a_failed_dependency_is_named_with_its_own_error(bundle):
     assert "keys.service, which could not start: /bin/cat: /etc/keys" in first_of(bundle(log)).title
 
 
+def test_a_job_is_recognised_by_the_description_of_its_unit(bundle):
+    log = failed_start(
+        "systemd[1]: keys.service: Failed with result 'exit-code'.", "systemd[1]: Dependency failed for Our ledger."
+    )
+    assert "keys.service, which could not start" in first_of(bundle(log, own="Description=Our ledger")).title
+
+
 DENIALS = {
     "AppArmor": (
         'apparmor="DENIED" operation="open" profile="ledgerd" name="/srv/a/db" comm="ledgerd" denied_mask="wc"',

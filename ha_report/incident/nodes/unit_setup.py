@@ -28,6 +28,9 @@ _Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
 _COMMAND = when_used(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE = when_used(r"(.*) \(ignore_errors=(yes|no)\)")
+_JOB = when_used(
+    r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Finished|Failed to start|Dependency failed for) (?P<description>.{1,200}?)\.{1,3}"
+)
 _PROPERTIES = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}
 
 
@@ -114,6 +117,27 @@ def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setti
 def _files(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
     by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path or "")
     return {path: _last_gathered(lines) for path, lines in by_path.items()}
+
+
+def with_unit_name(incident: Incident, node: str, message: str) -> str:
+    """Return a message of systemd on a job with the name of its unit: older versions log only the description."""
+    job = _JOB.fullmatch(message)
+    units = _units_by_description(incident, node).get(job["description"], ()) if job else ()
+    if job is None or len(units) != 1:
+        return message
+    return f"{job['verb']} {min(units)} - {message[job.start('description') :]}"
+
+
+@per_incident
+def _units_by_description(incident: Incident, node: str) -> dict[str, set[str]]:
+    units: dict[str, set[str]] = defaultdict(set)
+    for unit, properties in _properties(incident, node).items():
+        for row in properties.get("Description", ()):
+            units[row.value].add(unit)
+    for line in system_of(incident, node).unit_lines:
+        if line.name == "Description" and line.path and line.path.endswith(_TYPES):
+            units[line.value].add(posixpath.basename(line.path))
+    return units
 
 
 def _last_gathered(rows: list[_Row]) -> list[_Row]:

@@ -10,6 +10,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence
+from ha_report.incident.nodes.unit_setup import with_unit_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.tolerances import CLOCKS, JOB_TO_MONITOR, ZONE_STEP
 from ha_report.times import SECOND, microseconds
@@ -68,18 +69,37 @@ def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
     """Return the lines on jobs: those of cron around its first runs and at the end of a system log, and all of jobs.txt."""
     firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MOST_DEATHS])  # line by file
     places = (place for first in firsts for place in first.items())
-    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, False) for file, line in places]
+    has_timers = bool(_units_of_timers(incident, failure.node or ""))
+    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in places]
     for file in incident.inputs:
         is_list = file.format == "system-jobs"
         if file.node == failure.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
-            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list))
+            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list or has_timers))
     lines = (line for stretch in stretches[-_MOST_STRETCHES:] for line in _job_lines_in(incident, *stretch))
-    return [line for line in lines if incident.fields_of(line.text).node in (None, failure.node)]
+    lists = {file.path for file in incident.inputs if file.format == "system-jobs"}
+    own = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
+    return [line for line in own if line.file in lists or _is_scheduled(incident, failure.node or "", line)]
+
+
+def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
+    """Say whether a line of a system log is on a job of cron or of a timer."""
+    if " CMD (" in line.text:
+        return True
+    message = with_unit_name(incident, node, incident.fields_of(line.text).message.strip())
+    return not _units_of_timers(incident, node).isdisjoint(message.rstrip(".").split()[1:2])
+
+
+@per_incident
+def _units_of_timers(incident: Incident, node: str) -> set[str]:
+    """Return the units in the list of timers that sos saves; jobs.txt has their runs itself."""
+    lists = (file for file in incident.inputs if file.node == node and "list-timers" in file.path)
+    lines = (line for file in lists for line in incident.quotes.stretch(file.path, 1, _MOST_JOB_LINES))
+    return {word for line in lines for word in line.text.split() if word.endswith(".service")}
 
 
 @per_incident  # all failures on a node share the end of its log
-def _job_lines_in(incident: Incident, file: str, first: int, last: int, is_list: bool) -> list[Evidence]:
+def _job_lines_in(incident: Incident, file: str, first: int, last: int, with_units: bool) -> list[Evidence]:
     if last > _MOST_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
         return []
     lines = incident.quotes.stretch(file, max(first, 1), last)
-    return [line for line in lines if " CMD (" in line.text or (is_list and ": Starting " in line.text)]
+    return [line for line in lines if " CMD (" in line.text or (with_units and ": Starting " in line.text)]

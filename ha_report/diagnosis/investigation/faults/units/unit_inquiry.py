@@ -15,7 +15,7 @@ from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import status_of
-from ha_report.incident.nodes.unit_setup import Unit, unit_on
+from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.incident.system_facts import UnitSetting
 from ha_report.incident.trouble import Period
 from ha_report.knowledge.model import CLUSTER_DAEMONS
@@ -56,6 +56,8 @@ def journal_of(incident: Incident, node: str, period: Period) -> tuple[JournalLi
         fields = incident.fields_of(line.text)
         if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
             row = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
+            if row.is_of_systemd:
+                row = row._replace(words=with_unit_name(incident, node, row.words))
             found.setdefault(row[:3], row)
     return tuple(sorted(found.values(), key=lambda row: row.time_us))
 
