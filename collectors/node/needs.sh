@@ -7,7 +7,7 @@
 #
 # Sources: systemd.exec(5), systemd.unit(5), systemctl(1).
 
-# shellcheck disable=SC2016  # programs for awk
+# shellcheck disable=SC2016,SC2030,SC2031,SC2094  # programs for awk; the callees of a loop run in its subshell; files read twice
 
 : "${work=}" "${agent_file=}" "${own_id=}"
 
@@ -25,6 +25,7 @@ needs() {
     add_need_rows needs_of_processes
     needs_in_files
     add_need_rows resolved_hosts
+    add_need_rows required_settings
     add_need_rows file_digests
     add_need_rows certificates_and_keys
     add_need_rows owning_packages
@@ -44,7 +45,7 @@ add_need_rows() {
 as_need_lines() {
     have awk || { tr ' ' '\t'; return; }
     awk -v most=$most_needs '/^[a-z][a-z-]* [^ ]+ [^ ]/ && !seen[$0]++ {
-        if ($2 != "-" && $1 != "digest" && ++count[$2] > most) { if (count[$2] == most + 1) print "cut\t" $2 "\t" most; next }
+        if ($2 != "-" && $1 !~ /^(digest|syntax|distribution|process)$/ && ++count[$2] > most) { if (count[$2] == most + 1) print "cut\t" $2 "\t" most; next }
         sub(/ /, "\t"); sub(/ /, "\t"); print
     }'
 }
@@ -65,7 +66,7 @@ function note(owner, name, value) { names[owner, ++count[owner]] = name; values[
 /^ocf:/ { described = $1; gsub(/:/, " ", described) }
 /^stonith:/ { described = "none" }
 /<parameter / { name = attribute("name") }
-/<content / && name ~ /^(conf|pid|pgdata|datadir|user$|pgdba)/ { note(described, name, attribute("default")) }
+/<content / && name ~ /conf|pid|^(pgdata|datadir|user|pgdba)$/ { note(described, name, attribute("default")) }
 /<status/ { exit }
 /<bundle /, /<\/bundle>/ { next }
 /<(primitive|template) / {
@@ -103,6 +104,9 @@ declared_needs() {
 # Prints the script and the usual configuration of the agent $1 $2 $3 (class, provider, type), and notes its unit.
 needs_of_agent() {
     echo "service $declared_id $1"
+    for declared_path in /run/*[_-]"$declared_id.pid" "/run/$declared_id.pid" /run/resource-agents/*[_-]"$declared_id.pid"; do
+        [ ! -f "$declared_path" ] || echo "PIDFILE $declared_id $declared_path"
+    done
     find_agent "$@"
     case $1:$2:$agent_file in
     systemd:* | service:*:) declared_ids="$declared_ids $declared_id" declared_units="$declared_units $3" ;;

@@ -91,11 +91,13 @@ found_regular_file() {
     case $1:$2 in
     *.pid | */pid) echo "PIDFILE $found_id $2" ;;
     code:* | writes:* | */ca-certificates.crt | */ca-bundle* | *mime.types | */magic | *.so | *.log | *.html | *.http | *motd | *.lock) ;;
-    *.key | *.pem | *.crt | *.cer | *.cert) echo "TLS $found_id $2" ;;
+    */rndc.key) ;;  # each node makes its own
+    *.key | *_key | *.pem | *.crt | *.cer | *.cert) echo "TLS $found_id $2" ;;
     program:* | *.py | *.pl | *.sh | *:/opt/*bin/* | *:/usr/local/*bin/*) echo "READ $found_id $2 script" ;;
     *:/etc/init.d/* | *:/etc/rc.d/*) ;;
     required:* | config:* | *:*/etc/* | *.conf | *.cfg | *.cnf | *.ini | *.y*ml | *.toml | *.env | *.properties | *:/opt/*.json)
         echo "READ $found_id $2 settings" ;;
+    *:/opt/* | *:/srv/* | *:/usr/local/*) [ ! -x "$2" ] || echo "READ $found_id $2 script" ;;
     esac
 }
 
@@ -164,6 +166,12 @@ file_digests() {
     printf 'name %s' "$checksum_key" | (cd "$work/need-scan" && sha256sum - text.*) | awk 'NR == FNR { sum[$2] = substr($1, 1, 10); next }
         function of(form) { return ($4 form) in sum ? sum[$4 form] : "-" }
         $1 == "SUM" { print "digest", $2, $3, substr(sum["-"], 1, 6), of(".plain"), of(".neutral"), of(".private") }' - "$need_rows"
+}
+
+# Prints the names that a script looks up without a default, with the file that sets them.
+required_settings() {
+    awk '$1 == "SETS" { file[$2 " " $3] = $4 } $1 == "LOOKS-UP" { wanted[$2 " " $3] }
+        END { for (name in wanted) if (name in file) print "setting", name, file[name] }'
 }
 
 # Prints the host names that resolve.  Any other word might be a secret, so only its file is named.

@@ -92,10 +92,23 @@ function makes_paths(text) {
     return 1
 }
 
+function scan_lookups(text,  name) {
+    while (match(text, /[a-z\]]\[["\047][A-Za-z_][A-Za-z0-9_]*["\047]\]|\$[{][A-Za-z_][A-Za-z0-9_]*:?\?/)) {
+        name = substr(text, RSTART + 1, RLENGTH - 1); text = substr(text, RSTART + RLENGTH - 1)
+        gsub(/[^A-Za-z0-9_]/, "", name); emit("LOOKS-UP " id " " name)
+    }
+}
+
+function note_setting(text) {
+    sub(/^(export )?"?/, "", text)
+    if (sub(/"? ?[=:].*/, "", text) && text ~ /^[A-Za-z0-9_]+$/ && ++settings[id] <= 300) emit("SETS " id " " text " " origin)
+}
+
 function scan_script(text) {
     if (text ~ /^#!/) { if (line_number == 1) scan_interpreter(text); return }
     if (!is_indented && text ~ /^(import|from|use) /) scan_imports(text)
     if (origin ~ /-packages\// || makes_paths(text) || origin ~ /^(\/usr)?\/(s?bin|share)\//) return
+    scan_lookups(text)
     if (origin in is_shell) scan_commands(text)
     gsub(/:[-=]\//, " /", text)
     scan_words(text, is_indented || origin ~ /init\.d|resource\.d/ || text ~ /^(if|test|\[) |exists/ ? "mentions" : "names")
@@ -135,7 +148,24 @@ function normalise(text,  name) {
     else { write("plain", text); write("neutral", neutral(text)) }
 }
 
+# Notes the rules of common syntaxes that a line breaks.  They count only if the file keeps them on another node.
+function note_syntax(text) {
+    if (text !~ /[;{}]$/) broken["terminator"]
+    if (text !~ /[=:]|^\[.*\]$|^[-!@.]|^[a-z_-]+$|^include/) broken["assignment"]
+    if (origin ~ secret_file || tolower(text) ~ secret) return
+    if (gsub(/"/, "", text) % 2) broken["quote"]
+    depth += gsub(/[[{]/, "", text) - gsub(/[]}]/, "", text)
+}
+
+function end_file(  rule, rules, i) {
+    if (depth) broken["bracket"]
+    for (rule in broken) rules = rules " " rule
+    if (syntax[origin] == "settings" && origin !~ secret_file) for (i = 1; i <= reader_count; i++) print "syntax", reader[i], origin rules
+    split("", broken); depth = 0
+}
+
 function begin_file(path,  i) {
+    end_file()
     close(folder "/" stem ".plain"); close(folder "/" stem ".neutral"); close(folder "/" stem ".private")
     origin = beside = path; sub(/\/[^\/]*$/, "", beside)
     stem = "text." NR "." round; line_number = in_comment = 0
@@ -169,7 +199,7 @@ FNR == 1 {
     key = $2; origin = "-"
     for (i = 1; !round && i <= declared_count; i++) {
         $0 = declared[i]; id = $2; text = substr($0, length($1 $2) + 3)
-        if ($1 == "TEXT") scan_words(text, "names"); else scan_command_line(text)
+        if ($1 == "TEXT") { scan_words(text, "names"); note_setting(text) } else scan_command_line(text)
     }
     next
 }
@@ -179,10 +209,12 @@ FNR == 1 {
     text = substr($0, colon + 1, 2000); line_number++
     has_return = sub(/\r$/, "", text); is_indented = text ~ /^[ \t]/
     if ((text = without_comment(text)) == "") next
-    normalise(text)
+    normalise(text); note_syntax(text)
     for (r = 1; r <= reader_count; r++) {
         id = reader[r]
+        if (syntax[origin] == "settings") note_setting(text)
         if (syntax[origin] == "script") scan_script(text)
         else if (syntax[origin] == "settings") scan_words(text, tolower(text) ~ /^(<directory|<location|location|include_?(optional|if)[^*]*$)/ ? "mentions" : "names")
     }
-}'
+}
+END { end_file() }'

@@ -3,7 +3,7 @@
 #
 # Sources: proc(5), proc_net_tcp of the kernel's documentation.
 
-# shellcheck disable=SC2016  # programs for awk
+# shellcheck disable=SC2016,SC2094  # programs for awk; files that are read twice
 
 : "${work=}" "${need_rows=}"
 

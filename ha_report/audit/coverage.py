@@ -76,7 +76,9 @@ def coverage_notes(incident: Incident) -> Iterator[str]:
 def differences_of(incident: Incident) -> tuple[str, ...]:
     """Return the files, packages and kernel settings that differ between a service's node and a spare, and are no problem."""
     takeovers = [row for row in _takeovers(incident) if _is_covered(row)]
-    faulty = {fault.thing for row in takeovers for fault in spare_faults(incident, row.resource, row.node)}
+    faults = [fault for row in takeovers for fault in spare_faults(incident, row.resource, row.node)]
+    faulty = {fault.thing for fault in faults}
+    faulty |= {word for fault in faults for line in fault.parts[0].proof[:1] for word in line.text.split()}
     names = {name for row in takeovers for name in _differing(SpareComparison(row))}
     return tuple(sorted(names - faulty))
 

@@ -93,10 +93,17 @@ def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, term
 def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
     """Return a step, with the machine and effect of each command as a comment of the shell."""
     lines = terminal.wrapped(step.sentence or "", "  ")
+    above = ""  # the comment that stands on a line of its own, for all commands below it
     for command in step.commands:
         shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []
         label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.marks_in_line)))
         comment = terminal.paint(label, "soft" if command.effect in (None, "reads") else "warning")
         line = f"  {command_line(command, terminal)}"
-        lines += [line + comment] if columns(line + label) <= terminal.width else [comment, line]
+        if label == above:
+            lines.append(line)
+        elif columns(line + label) <= terminal.width:
+            lines.append(line + comment)
+        else:
+            lines += [comment, line]
+            above = label
     return lines

@@ -73,7 +73,7 @@ def not_checked(audit: Audit) -> str:
 
 def differences(names: str) -> str:
     """Return the sentence on what differs between the nodes without being a problem."""
-    return Phrase("Differences that touch no known need: {names}.", names=names)
+    return Phrase("Differences that raise no alarm: {names}.", names=names)
 
 
 def title(problem: Problem) -> str:

@@ -9,6 +9,7 @@ printf '#!/usr/local/bin/ash\nexec sleep infinity\n' >/opt/app/bin/script
 printf '#!/usr/bin/python3 -S\nimport socket, sys\ns = socket.create_server(("", int(sys.argv[1])))\nwhile 1: s.accept()\n' >/opt/app/bin/serve
 chmod 755 /opt/app/bin/*
 cp /bin/dash /usr/local/bin/ash
+sed -i 's/^hosts:.*/hosts: files/' /etc/nsswitch.conf
 echo '192.0.2.9 ledger' >>/etc/hosts
 
 unit() {  # NAME PROGRAM SETTINGS [MORE OF THE UNIT]
@@ -23,7 +24,6 @@ unit setting idle 'workers = 4\nserver = ledger:5432'
 unit folder idle 'log = /var/log/folder/run.log\nspool = /var/spool/folder'
 unit tls idle 'certificate = /etc/tls/site.crt'
 unit pair idle 'certificate = /etc/pair/site.crt\nkey_file = /etc/pair/site.key'
-unit dropin idle ''
 unit envfile idle '' 'EnvironmentFile=/etc/app/env'
 echo A=1 >/etc/app/env
 install -d -o app /var/log/folder /var/spool/folder
@@ -31,13 +31,13 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 5 -su
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 500 -subj /CN=site -keyout /etc/pair/site.key -out /etc/pair/site.crt 2>/dev/null
 
 if [ "$node" = node02 ]; then
-    rm -r /usr/local/bin/ash /var/log/folder /etc/app/env
+    rm -r /usr/local/bin/ash /etc/app/env
     openssl ecparam -name prime256v1 -genkey -noout -out /etc/pair/site.key
     chown root /var/spool/folder
     sed -i 's/= 4/= 0/' /etc/setting/setting.conf
     grep -v ledger /etc/hosts >/run/hosts && cat /run/hosts >/etc/hosts
-    mkdir /etc/systemd/system/dropin.service.d
-    printf '[Service]\nProtectSystem=strict\n' >/etc/systemd/system/dropin.service.d/hard.conf
+    mkdir /etc/systemd/system/sound.service.d
+    printf '[Service]\nProtectSystem=strict\n' >/etc/systemd/system/sound.service.d/hard.conf
     cp /opt/app/bin/serve /usr/local/bin/exporter
     systemd-run --quiet /usr/local/bin/exporter 7001
 fi

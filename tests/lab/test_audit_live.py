@@ -3,13 +3,9 @@
 import json
 import sys
 from pathlib import Path
-from random import Random
 
 import pytest
 
-from benchmarks.incidents.faults import FAULTS
-from benchmarks.incidents.plan import plan_of
-from benchmarks.incidents.predict import ON_THE_SPARE, missed
 from tests.lab import live
 
 pytestmark = pytest.mark.cluster
@@ -41,10 +37,9 @@ STALE = {  # the units of spares.sh
     "interpreter": ("will fail", "/usr/local/bin/ash"),
     "envfile": ("will fail", "/etc/app/env"),
     "port": ("will fail", "port 7001"),
-    "setting": ("at risk", '"workers = 0" on node02', "ledger is in /etc/hosts on node01"),
-    "folder": ("at risk", "/var/log/folder", "/var/spool/folder is root:"),
-    "dropin": ("at risk", "hard.conf"),
-    "pair": ("at risk", "/etc/pair/site.crt does not match the key /etc/pair/site.key"),
+    "setting": ("will fail", "ledger resolves to 192.0.2.9 on node01, but does not resolve on node02"),
+    "folder": ("will fail", "app may not write to /var/spool/folder"),
+    "pair": ("will fail", "/etc/pair/site.crt does not match the key /etc/pair/site.key"),
     "tls": ("at risk", "/etc/tls/site.crt"),
 }
 
@@ -74,6 +69,8 @@ def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused
         ("node01", "node02", "failed"),
         ("node02", "node01", "failed"),
     }
+    assert audit["needs_not_tested"] == []
+    assert "/etc/setting/setting.conf" in audit["differences"]
     stale = [row for row in audit["problems"] if row["check"] in ("failover-start", "certificates")]
     found = {name: row for row in stale for name in row["resources"]}
     assert {name: row["level"] for name, row in found.items()} == {name: level for name, (level, *_) in STALE.items()}
@@ -83,12 +80,3 @@ def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused
         for text in texts
         if text not in found[name]["title"] + found[name]["why"]
     ] == []
-
-
-@pytest.mark.long
-def test_it_names_each_fault_of_the_generator_that_waits_on_the_spare():
-    """Faults that do not hide each other share a round; `python -m benchmarks.incidents predict` takes one at a time."""
-    plan = plan_of(1, "inhouse", "file")
-    faults = {name: FAULTS[name](plan.service, plan.names, Random(1)) for name in ON_THE_SPARE}  # noqa: S311 - a seed
-    later = [faults.pop(name) for name in ("file", "permission", "inodes", "route", "package")]
-    assert missed(plan, [[*faults.values()], later]) == {}

@@ -23,7 +23,7 @@ def unusable_path(service: SpareComparison, need: Need) -> Fault | None:
     """Return why the service cannot use a path that exists."""
     path, wanted = need.word(0), _wanted_access(service, need)
     fault = _denied(service, need, path, wanted) or _left_over(service, need) or _too_open(service, need)
-    return fault or (_unwritable_storage(service, need) if "w" in wanted else None)
+    return fault or (unwritable_storage(service, need) if "w" in wanted else None)
 
 
 def denied_creation(service: SpareComparison, need: Need) -> Fault | None:
@@ -31,7 +31,7 @@ def denied_creation(service: SpareComparison, need: Need) -> Fault | None:
     path = need.word(0)
     if need.kind != "writes" and has_fixed_content(path):
         return None
-    return _denied(service, need, posixpath.dirname(path), "wx") or _unwritable_storage(service, need)
+    return _denied(service, need, posixpath.dirname(path), "wx") or unwritable_storage(service, need)
 
 
 def _wanted_access(service: SpareComparison, need: Need) -> str:
@@ -97,10 +97,10 @@ def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -
     member, other = (account_of(service.incident, node, account) for node in service.nodes.values())
     fix: tuple[str, ...] = (Phrase("Give {account} access to it.", **words),)
     if good and good.rights != own.rights:
-        fix = (Phrase("Make it {rights}, as on {peer}:", rights=good.rights, **service.nodes),)
+        fix = (Phrase("On {peer} it is {rights}. Correct it:", rights=good.rights, **service.nodes),)
         if (good.owner, good.group) != (own.owner, own.group):
             fix += (repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=path),)
-        if good.mode != own.mode:
+        if good.mode != own.mode and not (own.owner != good.owner == account and own.mode[-3:-2] == good.mode[-3:-2]):
             fix += (repairs.SET_MODE.given(mode=good.mode, path=path),)
     elif member and other and own.group in other.groups and own.group not in member.groups:
         fix = (Phrase("Add {account} to the group {group}, as on {peer}.", group=own.group, **words),)
@@ -143,7 +143,8 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
     return service.fault("other-mount", good.directory, sentence, [good.source], step)
 
 
-def _unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
+def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
+    """Return a full file system, or a sandbox that only the spare's unit has."""
     path = service.spare.real_path(need.word(0))
     if fault := full_disk(service.inquiry, path, Bearing.NEARBY):
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
@@ -214,7 +215,7 @@ def _too_open(service: SpareComparison, need: Need) -> Fault | None:
         **service.nodes,
     )
     fix = (
-        Phrase("Make it {rights}, as on {peer}:", rights=good.mode, **service.nodes),
+        Phrase("On {peer} it is {rights}. Correct it:", rights=good.rights, **service.nodes),
         repairs.SET_MODE.given(mode=good.mode, path=path),
     )
     return service.fault("no-access", path, sentence, [own.source], *fix, is_certain=False)

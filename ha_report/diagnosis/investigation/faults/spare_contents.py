@@ -12,6 +12,12 @@ from ha_report.incident.nodes.service_needs import certificates_of
 from ha_report.incident.phrases import date_and_clock
 from ha_report.translation import Phrase
 
+_SYNTAX_RULES = {
+    "bracket": Phrase("unbalanced brackets"),
+    "quote": Phrase("an unclosed quotation mark"),
+    "terminator": Phrase("a line without a semicolon"),
+    "assignment": Phrase("a line that assigns nothing"),
+}
 _PRIVATE = 4  # the place of the secrets' checksum in a digest
 
 
@@ -19,6 +25,8 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
     """Yield the faults; no step shows the content of a file."""
     for find in (
         _rejected_configurations,
+        _broken_syntax,
+        _missing_settings,
         _other_secrets,
         _odd_pairs,
         _expired,
@@ -39,6 +47,41 @@ def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
             step = Phrase("Run that test on {node}, and correct what it reports.", **words)
             needs_storage = any(service.spare.is_provided(need.word(0)) for need in service.paths)
             yield service.fault("other-content", path, sentence, [own.source], step, is_certain=not needs_storage)
+
+
+def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the files that break a rule of syntax which they keep at home."""
+    at_home = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
+    for need in service.on_spare("syntax"):
+        path, *broken = need.thing.split()
+        flaws = [
+            flaw for rule, flaw in _SYNTAX_RULES.items() if rule in broken and rule not in at_home.get(path, broken)
+        ]
+        if flaws:
+            words = {"path": path, "flaw": flaws[0], **service.nodes}
+            sentence = Phrase("{path} has {flaw} on {node}, but not on {peer}.", **words)
+            step = Phrase("Run the service's own configuration test on {node}.", **words)
+            yield service.fault("other-content", path, sentence, [need.source], step, is_certain=False)
+
+
+def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the settings that the service's script looks up, if the spare has the same script and does not set them."""
+    settings = {need.word(0) for need in service.at_home("syntax")}
+    scripts = [need.word(0) for need in service.at_home("program", "module", "names") if need.word(0) not in settings]
+    own = {need.word(0) for need in service.on_spare("setting")}
+    read_at_home = {need.word(0) for need in service.at_home("digest")}
+    if any(
+        path in read_at_home and (path not in service.digests or service.has_other_settings(path)) for path in scripts
+    ):
+        return
+    for need in service.at_home("setting"):
+        if need.word(0) not in own and service.has_own_version(need.word(1)):
+            file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
+            words = {"name": need.word(0), "file": file, **service.nodes}
+            sentence = Phrase("The service looks up {name}, which {file} sets on {peer}, but not on {node}.", **words)
+            yield service.fault(
+                "other-setting", file, sentence, [need.source], Phrase("Set it on {node}.", **words), is_certain=False
+            )
 
 
 def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
@@ -119,7 +162,8 @@ def _distribution(directory: str) -> tuple[str, str]:
 
 
 def _older_releases(service: SpareComparison) -> Iterator[Fault]:
-    for name, own, good, source in other_releases(service):
+    by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one of the packages of a source
+    for name, own, good, source in by_versions.values():
         if _feature_release(own) < _feature_release(good):
             words = {"package": name, "own": own, "good": good, **service.nodes}
             sentence = Phrase(

@@ -6,7 +6,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import install_package, repairs
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.spare_access import denied_creation, unmounted, unusable_path
+from ha_report.diagnosis.investigation.faults.spare_access import (
+    denied_creation,
+    unmounted,
+    unusable_path,
+    unwritable_storage,
+)
 from ha_report.diagnosis.investigation.faults.spare_comparison import OBSERVED, SpareComparison
 from ha_report.files.needed_paths import is_system_library
 from ha_report.incident.nodes.need_tests import DIRECTORY, EXISTS, SOCKET
@@ -36,6 +41,8 @@ def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
             yield unusable_path(service, need) or _unknown_to_loader(service, need)
         yield _lost_at_boot(service, need)
     yield from (unmounted(service, need.word(0)) for need in service.at_home("remote"))
+    made = (need for need in service.on_spare("made") if is_below(need.thing, "/var", "/srv"))
+    yield from (unwritable_storage(service, need) for need in made if not service.spare.is_provided(need.thing))
 
 
 def _beside_the_storage(service: SpareComparison, need: Need) -> Fault | None:

@@ -38,7 +38,11 @@ def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
     """Yield the groups that the spare lacks, and its limits that are below what the service uses."""
     yield from _missing_groups(service)
     configured = max((need.number(0) for need in service.on_spare("files")), default=0)
-    yield _lower_limit(service, "LimitNOFILE", max(service.measured("descriptors"), configured))
+    files = max(service.measured("descriptors"), configured)
+    if hard := _lower_limit(service, "LimitNOFILE", files):
+        yield hard
+    elif soft := _lower_limit(service, "LimitNOFILESoft", files):
+        yield soft._replace(rc=None)  # the service may raise it
     yield _lower_limit(service, "MemoryMax", service.measured("memory") * 1024)
     yield _lower_limit(service, "TasksMax", service.measured("threads"))
 
