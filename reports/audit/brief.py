@@ -10,7 +10,7 @@ from ha_report.translation import Phrase
 from reports.audit import words
 from reports.remedy_steps import RemedyStep, remedy_steps
 from reports.terminal_finding import command_line, place_of
-from reports.terminal_style import Terminal, columns
+from reports.terminal_style import Terminal, columns, wrapped
 
 PROBLEM_LINES, HEALTHY_LINES = 6, 10
 _MOST_SUMMARY_LINES = 24  # below the problems
@@ -62,16 +62,17 @@ def _loss(scenario: Scenario) -> str:
 
 def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[str]:
     """Return the whole title, then the reason, steps and the place of the proof while there is room."""
-    lines = terminal.wrapped(
-        Phrase.joined((words.title(problem), f"[{problem.rule}]")), "", "  ", words.STYLES[problem.level]
-    )
-    why, room = terminal.wrapped(problem.why, "  "), max(PROBLEM_LINES - len(lines), 2)
-    if len(why) > room:
-        return [*lines, *why[: room - 1], why[room - 1][:-4].rsplit(" ", 1)[0] + " ..."]
+    name, style = f"[{problem.rule}]", words.STYLES[problem.level]
+    title = terminal.wrapped(words.title(problem), "", "  ", style)
+    named_title = terminal.wrapped(Phrase.joined((words.title(problem), name)), "", "  ", style)
+    why, room = terminal.wrapped(Phrase.joined((problem.why, name)), "  "), max(PROBLEM_LINES - len(title), 2)
     steps = [_step_lines(step, terminal) for step in remedy_steps(problem.fix, audit.nodes, problem.place)]
-    # The title of a check has the fact, so its general reason gives way to the fix.
-    gives_way = not problem.scenarios and steps and room - len(why) < len(steps[0]) <= room
-    return _with_steps(lines if gives_way else lines + why, steps, problem, terminal)
+    if not problem.scenarios and steps and room - len(why) < len(steps[0]) <= PROBLEM_LINES - len(named_title):
+        return _with_steps(named_title, steps, problem, terminal)  # a check's general reason gives way to its fix
+    if len(why) > room:
+        end = f" ... {name}"
+        why[room - 1 :] = [wrapped(why[room - 1].strip(), max(terminal.width - len(end), 10), "  ", "")[0] + end]
+    return _with_steps(title + why, steps, problem, terminal)
 
 
 def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:

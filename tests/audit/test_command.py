@@ -39,12 +39,18 @@ def accepting(folder, entries, text=BANNED):
 
 
 def test_the_terminal_has_the_worst_first_with_proof_and_fix_and_then_the_checks(tmp_path):
-    text = audit(bundle(tmp_path, BANNED)).stdout
+    text = audit(bundle(tmp_path, BANNED), "--all").stdout
     parts = [
         "A failover will fail", "Will fail: If node01 is lost, app runs nowhere", "node01/cib.xml:",
-        "$ crm_resource --resource app --clear", "\nAt risk: ", "Rehearsal", "checks passed", "Not checked for lack of",
+        "$ crm_resource --resource app --clear", "\nAt risk: ", "Rehearsal", " passed, ", "Not checked for lack of",
     ]  # fmt: skip
     assert sorted(parts, key=text.index) == parts
+
+
+def test_without_all_a_problem_has_its_name_and_fix_in_six_lines(tmp_path):
+    problem = audit(bundle(tmp_path, BANNED)).stdout.split("\n\n")[1]
+    assert re.search(r"(?s)\[failover-no-node\].*\$ crm_resource --resource app --clear", problem)
+    assert len(problem.splitlines()) <= 6
 
 
 def test_all_adds_the_failure_of_each_resource(tmp_path):
