@@ -55,7 +55,8 @@ def test_a_node_that_was_back_too_early_gets_the_steps_for_both_causes(read):
 def test_a_firewall_keeps_the_fenced_node_outside_and_the_other_online(read):
     incident = read("firewall-at-boot")
     first = findings_of(incident)[0]
-    assert "node02 booted at 05:52:27, but is still outside" in first.cause
+    assert "node02 booted at 05:52:27" in first.cause
+    assert "The nodes cannot see each other" in first.cause
     assert [step.node for step in first.remedy if "nft list ruleset" in step] == ["node02"]
     assert "second link" not in steps_of(first)
     assert [period.state for period in history_of(incident).nodes["node01"]] == [Membership.STARTING, Membership.ONLINE]

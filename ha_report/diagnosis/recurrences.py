@@ -34,7 +34,7 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
     for number in sorted(claims, key=lambda number: _order(claims[number], number)):
         fault = _fault_of(incident, claims[number], failed[number], rules[claims[number].rule])
         same = groups[fault] if fault else []
-        if not (same and failed[number] and _are_close(claims[same[-1]], claims[number])):
+        if not _stands_apart(claims[number], claims, same, has_failures=bool(failed[number])):
             same.append(number)
     for *earlier, latest in groups.values():
         if earlier:
@@ -50,21 +50,27 @@ def _order(finding: Finding, number: int) -> tuple[int, int]:
     return microseconds(finding.time), number
 
 
-def _are_close(first: Finding, second: Finding) -> bool:
-    """Say whether two claims on failures are so close in time that their rule would have joined them if they were alike."""
-    return bool(first.time and second.time and second.time - first.time <= timedelta(microseconds=LONGEST_PAUSE_US))
+def _stands_apart(finding: Finding, claims: Claims, same: Sequence[int], *, has_failures: bool) -> bool:
+    """Say whether a rule would have joined a claim with one of `same` if they were alike.
+
+    It joins the equal messages of a node, and equal failures without a long pause between them.
+    """
+    if finding.claim.topic is Topic.MESSAGE and not has_failures:
+        return any(claims[number].node == finding.node for number in same)
+    before = claims[same[-1]].time if same and has_failures else None
+    return bool(before and finding.time and finding.time - before <= timedelta(microseconds=LONGEST_PAUSE_US))
 
 
 def _fault_of(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
     """Return what is equal in all claims on one fault; None for a claim that cannot recur."""
     subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
-    if failed and not (rule.repeats and finding.claim.facts):
+    if failed:
         return subject, cause_of(finding), frozenset((failure.operation, failure.rc) for failure in failed)
     lasts = finding.claim.over_us is None
     message = finding.evidence[0].text.rpartition(": ")[2] if finding.evidence else ""
     if finding.claim.topic is Topic.MESSAGE and finding.node:
         return subject, lasts, message, tuple(filter(is_command, finding.remedy))
-    if not rule.repeats:
+    if not (rule.repeats and (finding.node or finding.claim.facts)):
         return None
     if not finding.claim.facts:
         return subject, lasts, finding.node, message

@@ -45,7 +45,7 @@ def ids_of(*facts: Fact | None) -> tuple[str, ...]:
 def until_fenced(incident: Incident, node: str) -> Part:
     """Return what it means that a node waits to be fenced, with the resources that a status shows there."""
     sentence = Phrase(
-        "The cluster recovers {resources|its resources} only after {node} is fenced or comes back.",
+        "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
         resources=some(waiting_resources(incident, node)),
         node=node,
     )

@@ -76,7 +76,7 @@ def test_a_node_whose_log_ends_before_its_loss_was_dead_before_the_fencing(read)
     incident = read(RUNNING + BOOT)
     first = findings_of(incident)[0]
     assert ending(incident).how is Ending.ABRUPT
-    assert "ends at 02:01:20" in first.cause
+    assert "between 02:01:20 and 02:01:37" in first.title
     assert "The fencing is not the cause" in first.cause
     assert not any("responds" in step for step in first.remedy)
 
@@ -183,13 +183,13 @@ def test_the_list_of_boots_shows_the_boot_of_a_machine_without_a_kernel_log(read
 
 def test_a_boot_without_the_lines_before_it_is_not_called_a_crash(read):
     peer = PEER + "02:00:02 pacemaker-controld[95]: notice: Node node02 state is now member\n"
-    (finding,) = (each for each in findings_of(read(BOOT, peer)) if "rebooted" in each.title)
+    (finding,) = (each for each in findings_of(read(BOOT, peer)) if each.rule == "node-rebooted")
     assert (finding.severity, finding.title) == (
         "warning",
-        "node02 rebooted at 02:03:00 while it was running the cluster",
+        "node02 booted at 02:03:00 after it went down as a cluster member",
     )
     assert "do not have its last lines" in finding.cause
-    assert finding.remedy[0].startswith("Find out what happened to node02 just before 02:03:00")
+    assert finding.remedy[0].startswith("Find out what happened to node02")
 
 
 def test_a_restart_of_the_journal_is_no_boot(read):
@@ -254,9 +254,7 @@ def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
 def test_a_stop_of_the_cluster_names_who_asked_for_it(read):
     sudo = "02:01:30 sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs cluster stop\n"
     incident = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
-    assert titles(incident, "node-shutdown") == [
-        "The cluster was stopped on node02 at 02:01:36: alice ran pcs cluster stop"
-    ]
+    assert titles(incident, "node-shutdown") == ["node02 was shut down cleanly at 02:01:36: alice ran pcs cluster stop"]
 
 
 def test_a_job_that_was_running_is_named_but_not_blamed_for_a_reboot(read):

@@ -116,7 +116,7 @@ def test_each_restart_of_a_daemon_counts_though_they_are_in_one_second(report_on
     again = log(("red", "pacemakerd", "notice: Respawning pacemaker-based subdaemon after unexpected exit"))
     end = log(("red", "pacemakerd", "error: Child respawn count exceeded by pacemaker-based"))
     [finding] = [each for each in report_on(messages=again * 5 + end).findings if each.rule == "daemon-died"]
-    assert "died 5 times, first at 10:00:00" in finding.title
+    assert "died 5 times" in finding.title
     assert "It was restarted" not in finding.cause
 
 

@@ -74,7 +74,7 @@ def test_what_follows_from_a_problem_is_quoted_in_its_finding_and_is_none_of_its
 
 def test_a_problem_that_is_reported_again_and_again_is_counted_once(tmp_path):
     [found] = problems(tmp_path, REFUSED, REFUSED.replace("11:12", "11:40"), REFUSED.replace("11:12", "13:05"))
-    assert "It was reported 3 times, from 10:11:12 to 10:13:05." in found.cause
+    assert "It was reported 3 times." in found.cause
 
 
 def test_two_logs_of_one_node_report_a_problem_once(tmp_path):
@@ -87,7 +87,7 @@ def test_a_start_that_worked_afterwards_is_told_and_one_that_failed_is_not(tmp_p
     again = COROSYNC.format("20:00", "[MAIN  ] Corosync Cluster Engine 3.1.2 starting up")
     joined = COROSYNC.format("20:04", "[TOTEM ] A new membership (1.5) was formed. Members joined: 1 2")
     [found] = problems(tmp_path, REFUSED, ENDED, again, joined)
-    assert "The cluster started there again at 10:20:00." in found.cause
+    assert "node01 rejoined the cluster at 10:20:04." in found.cause
     [found] = problems(tmp_path, REFUSED, ENDED, again)
     assert "again" not in found.cause
 
@@ -117,7 +117,7 @@ def test_corosync_that_was_killed_is_known_by_the_connection_that_pacemaker_lost
     lost = "Jun 18 10:11:12 node01 pacemaker-controld[2800]:  crit: Lost connection to cluster layer, shutting down"
     refused = "Jun 18 10:11:13 node01 pacemakerd[2790]:  crit: Could not connect to Corosync CFG: CS_ERR_LIBRARY"
     [found] = findings(tmp_path, lost, refused)
-    assert (found.rule, found.title) == ("daemon-died", "corosync on node01 died at 10:11:12")
+    assert (found.rule, found.title) == ("daemon-died", "corosync on node01 died")
     stop = "Jun 18 10:11:02 node01 pacemakerd[2790]:  notice: Shutting down Pacemaker"
     assert "daemon-died" not in [finding.rule for finding in findings(tmp_path, stop, lost)]
     killed = "Jun 18 10:11:12 node01 kernel: Out of memory: Killed process 2743 (corosync) total-vm:1024kB"

@@ -56,7 +56,8 @@ def test_a_device_that_pcs_does_not_see_is_one(first):
     warned = "Cluster name: c\n\nWARNINGS:\nNo stonith devices and stonith-enabled is not false\n\n" + STATUS.format(
         alpha="Node alpha: UNCLEAN (offline)"
     )
-    assert "no fence device is configured; ip cannot be recovered" in first(status=warned).title
+    assert "no fence device is configured" in first(status=warned).title
+    assert "ip cannot be recovered" in first(status=warned).cause
     assert (
         first(status=warned + "  * Resource Group: g:\n    * st\t(stonith:fence_ipmilan):\t Started beta").rule
         != "fencing-unconfigured"
@@ -98,18 +99,19 @@ WORKED = "Nov 23 02:05:33 beta pacemaker-fenced[95]:  notice: Operation 'reboot'
 def test_a_later_success_leaves_no_error(first):
     finding = first(f"{FAILED.format('pacemaker-controld.97', 'Done')}\n{WORKED}")
     assert errors([finding]) == []
-    assert "alpha was fenced only after 1 failed attempt" in finding.title
+    assert "alpha was fenced by beta at 02:05:33" in finding.cause
 
 
 def test_fencing_by_hand_proves_nothing_about_the_node(first):
     finding = first(FAILED.format("stonith_admin.16216", "complete"))
-    assert finding.title == "A manual attempt to fence alpha failed"
-    assert "UNCLEAN" not in finding.cause
+    assert finding.title == "The fencing of alpha failed"
+    assert "An administrator requested it" in finding.cause
+    assert "cannot be recovered" not in finding.cause
 
 
 def test_a_timeout_is_named_as_one(first):
     timed_out = FAILED.format("pacemaker-controld.97", "Timed Out: Fencing did not complete within a total timeout")
-    assert first(timed_out).title == "alpha could not be fenced: the fence device did not finish in time"
+    assert first(timed_out).title == "The fencing of alpha failed: the fence device did not finish in time"
 
 
 SUCCEEDED = "Nov 23 02:05:04 alpha pacemaker-fenced[95]:  notice: Operation 'reboot' targeting alpha by beta for pacemaker-controld.97@beta: OK (Done)"
@@ -201,7 +203,7 @@ def test_fenced_of_cman_reports_in_its_own_words(first):
         "fence alpha failed",
     ]
     log = "\n".join(f"Mar 10 10:11:0{second} beta fenced[1400]: {line}" for second, line in enumerate(lines))
-    assert first(log).title == "alpha could not be fenced: fence_ipmilan says: error from agent"
+    assert first(log).title == "The fencing of alpha failed: fence_ipmilan says: error from agent"
     assert first(log.replace("fence alpha failed", "fence alpha success")).title == "alpha was fenced"
 
 
@@ -243,4 +245,4 @@ def test_a_failed_fencing_is_not_put_down_to_a_loss_that_was_over_long_before(tm
         f"{AT} pacemaker-fenced[95]:  error: Operation 'reboot' targeting alpha by beta for pacemaker-controld.97@beta: Timer expired\n"
     )
     [finding] = [each for each in diagnosed(tmp_path) if each.rule == "fencing-failed"]
-    assert "alpha was lost at 02:05:00" in finding.cause
+    assert "beta lost contact with alpha between 01:05:00 and 02:05:00" in finding.cause

@@ -21,13 +21,14 @@ def findings(folder, *lines):
 @pytest.mark.parametrize(
     ("fault", "why", "confidence"),
     [
-        ([], "most likely it is the one that was cut off", "likely"),
+        ([], "most likely it was cut off from the network", "likely"),
         ([HUNG], "its network interface nic0 failed", "certain"),
     ],
 )
 def test_a_node_without_any_other_and_without_quorum_is_the_one_to_look_at(tmp_path, fault, why, confidence):
     [finding] = findings(tmp_path, *fault, LEFT, FAILED, NO_QUORUM)
-    assert finding.title == f"alpha lost contact with node 1 and node 3 at 02:45:01, and has no quorum: {why}"
+    assert finding.title == f"alpha lost quorum at 02:45:01: {why}"
+    assert "lost contact with node 1 and node 3" in finding.cause
     assert (finding.node, finding.confidence) == ("alpha", confidence)
 
 

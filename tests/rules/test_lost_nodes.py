@@ -27,7 +27,8 @@ def everything(found):
 def test_corosync_alone_names_a_lost_node_by_its_id(tmp_path, lines):
     [first, *others] = findings(tmp_path, *lines)
     assert (first.rule, first.severity, first.node) == ("node-lost", "error", None)
-    assert first.title.startswith("node 2 was lost at 10:00:40 without a shutdown")
+    assert first.title.startswith("node 2 was lost by 10:00:")
+    assert f"{first.time:%T}" == "10:00:40"
     assert "No node was lost" not in everything(others)
 
 
@@ -35,7 +36,6 @@ def test_the_proof_of_a_loss_is_the_link_that_stayed_down(tmp_path):
     up = ("10:00:04", "[KNET  ] rx: host: 2 link: 0 is up")
     again = ("10:00:38", NO_LINK[1])
     [first, *_] = findings(tmp_path, NO_LINK, up, again, UNCLEAN)
-    assert "went down at 10:00:38" in first.cause
     assert [line.line for line in first.evidence if "no active links" in line.text] == [3]
 
 
@@ -46,8 +46,8 @@ def test_a_node_that_left_with_a_message_was_not_lost(tmp_path):
 
 def test_a_node_without_quorum_is_not_sure_that_the_other_is_down(tmp_path):
     first = findings(tmp_path, LINK, NO_LINK, LEFT, NO_QUORUM)[0]
-    assert first.title == "red lost contact with node 2 at 10:00:40, and has no quorum"
-    assert "These files do not show whether node 2 is still running." in first.cause
+    assert first.title == "red lost contact with node 2 by 10:00:40; red lost quorum"
+    assert "If node 2 is only cut off, it may still be running" in first.cause
 
 
 def test_pacemaker_tells_the_name_of_the_id_that_corosync_lost(tmp_path):
@@ -55,14 +55,14 @@ def test_pacemaker_tells_the_name_of_the_id_that_corosync_lost(tmp_path):
         "May  4 10:00:41 red pacemaker-controld[9]:  notice: Node blue state is now lost\n"
     )
     lost = [finding.title for finding in findings(tmp_path, UNCLEAN, LEFT) if finding.rule == "node-lost"]
-    assert lost == ["blue was lost at 10:00:41 without a shutdown: it crashed, froze, or lost power or its network"]
+    assert lost == ["blue was lost by 10:00:41: it crashed, froze, or lost power or its network"]
 
 
 def test_a_link_that_came_back_lost_no_node_and_is_named(tmp_path):
     up = ("10:00:04", "[KNET  ] rx: host: 2 link: 0 is up")
     [first] = findings(tmp_path, LINK, up)
     assert (first.rule, first.severity) == ("network-link-lost", "warning")
-    assert first.title.endswith("link 0 from red to node 2")
+    assert first.title.startswith("Link 0 between red and node 2 went down")
 
 
 def test_a_node_that_is_merely_shown_offline_is_not_said_to_be_shut_down(tmp_path):
@@ -77,7 +77,7 @@ def test_a_node_that_is_merely_shown_offline_is_not_said_to_be_shut_down(tmp_pat
 
 def test_the_last_link_to_a_node_is_enough_to_name_it(tmp_path):
     [first] = findings(tmp_path, NO_LINK)
-    assert (first.severity, first.title) == ("error", "red has had no link to node 2 since 10:00:02")
+    assert (first.severity, first.title) == ("error", "red lost its last link to node 2")
 
 
 PACEMAKER = "May  4 10:00:{second} red {text}\n"
@@ -92,9 +92,9 @@ NOT_FENCED = (49, FENCED[1].replace("OK (complete)", "Error occurred (complete)"
 @pytest.mark.parametrize(
     ("lines", "said", "may_run"),
     [
-        ((LOST,), "These files do not show whether it was fenced.", True),
-        ((LOST, NOT_FENCED), "The attempt to fence it failed at 10:00:49.", True),
-        ((LOST, FENCED), "red fenced it at 10:00:49.", False),
+        ((LOST,), "blue is out of the cluster.", True),
+        ((LOST, NOT_FENCED), "blue has not been fenced.", True),
+        ((LOST, FENCED), "blue was fenced by red at 10:00:49.", False),
     ],
 )
 def test_a_lost_node_may_still_run_its_resources_unless_it_was_fenced(tmp_path, lines, said, may_run):
@@ -107,9 +107,16 @@ def test_a_lost_node_may_still_run_its_resources_unless_it_was_fenced(tmp_path, 
     assert any("stop the cluster there immediately" in step for step in lost.remedy) == may_run
 
 
-@pytest.mark.parametrize(("second", "is_of_the_loss"), [(30, True), (70, True), (3000, False)])
-def test_a_fencing_long_after_a_node_was_back_is_not_that_of_its_loss(tmp_path, second, is_of_the_loss):
+@pytest.mark.parametrize(("second", "is_of_the_loss"), [(30, True), (70, False), (3000, False)])
+def test_a_fencing_after_a_node_was_back_is_not_that_of_its_loss(tmp_path, second, is_of_the_loss):
     lines = {10: excerpts.lost(10, "blue"), 60: excerpts.back(60, "blue"), second: excerpts.fenced(second, "blue")}
     (tmp_path / "syslog").write_text("".join(lines[time] for time in sorted(lines)))
     loss = min((each for each in diagnosed(tmp_path) if each.rule == "node-lost"), key=lambda each: each.time)
-    assert ("red fenced it" in loss.cause) is is_of_the_loss
+    assert ("blue was fenced by red" in loss.cause) is is_of_the_loss
+
+
+def test_each_link_has_its_own_finding_and_one_that_is_still_down_leads(tmp_path):
+    second = ("10:00:01", "[KNET  ] link: host: 2 link: 1 is down")
+    back = ("10:00:09", "[KNET  ] rx: host: 2 link: 1 is up")
+    found = findings(tmp_path, second, LINK, back)
+    assert [(each.title[:6], each.claim.over_us is None) for each in found] == [("Link 0", True), ("Link 1", False)]

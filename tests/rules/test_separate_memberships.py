@@ -70,4 +70,5 @@ def test_it_explains_what_a_partition_without_quorum_does_not_start(tmp_path):
     titles(tmp_path, "crm_node -p", [1], [2], status=ALONE)
     found = [finding for finding in diagnosed(tmp_path) if finding.severity != "notice"]
     assert [finding.title for finding in found] == [SEPARATE]
-    assert "no quorum, and web is not started" in found[0].cause
+    assert "web is not running anywhere" in found[0].cause
+    assert "red has no quorum" in found[0].cause

@@ -65,7 +65,7 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
     if may_have_run and (stall := blind_observer(incident, episode.departure)):
         clause = Phrase(
-            "{writer}, which reported that, was itself frozen {length}", writer=stall.node, length=stall.length
+            "{writer}, which reported the loss, was frozen {length}", writer=stall.node, length=stall.length
         )
         missed = Phrase(
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node

@@ -131,7 +131,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
             node=node,
         ),
         cause=Phrase(
-            "It was notified that {by} had fenced it.",
+            "The notification says that {by} fenced it.",
             by=event.value or Phrase("another node"),
         ),
         parts=tuple(_parts(fencing, storage, kept_running=before is not None)),

@@ -29,6 +29,7 @@ from ha_report.incident.facts.network_episodes import (
     outages_from,
     plans_to_leave,
 )
+from ha_report.incident.facts.of_cluster import split_facts
 from ha_report.incident.finding import Claim, Finding, Topic
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import stopped_everywhere
@@ -69,6 +70,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     losses = [episodes(incident)[departure] for departure in partition.departures]
     absent = [each.fact for each in losses if each.absence and each.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
+    still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
     why = _cause_of_split(incident, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
     sources = [*links_lost(incident, partition.begin_us)[:2], *paused(incident, partition)[:1], *reports]
@@ -79,7 +81,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         claim=Claim(
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
-            facts=ids_of(fact, split, *(each.fact for each in losses)),
+            facts=ids_of(fact, split, *(each.fact for each in losses), still_split),
         ),
         time=utc(partition.begin_us),
         evidence=joined(why.evidence, quotes(incident, [*sources, property_source(incident, "no-quorum-policy")])),

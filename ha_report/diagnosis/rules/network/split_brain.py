@@ -285,6 +285,8 @@ def _separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
             "corosync cannot decrypt the packets from the other node. The key"
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
         )
+    if len(quorate := [view.node for view in last_views(incident) if view.snapshot.cluster.quorum]) == 1:
+        yield Phrase("By their statuses, only the side of {node} has quorum.", node=quorate[0])
     if separated.by_members:
         yield Phrase(
             "corosync is running on both nodes, but {one} and {other} do not list each other as members.", **nodes
