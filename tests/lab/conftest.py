@@ -19,6 +19,9 @@ def two():
     """Its nodes have no pcs, which takes a third of each collection; those of the other labs have."""
     with live.cluster("two", 2) as lab:
         move(lab, PCS, PCS_ASIDE)
+        # A resource that one test leaves failing in a loop must not push later collections over the limit of 500 inputs.
+        for series, most in (("input", 300), ("warn", 80), ("error", 80)):
+            lab("exec", "node01", "crm_attribute", "--name", f"pe-{series}-series-max", "--update", most)
         yield lab
 
 

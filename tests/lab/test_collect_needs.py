@@ -44,7 +44,8 @@ RESOURCE = """
 primitive ledger ocf:acme:ledger params config=/etc/ledger/ledger.conf user=ledger
 location ledger-not-on-1 ledger -inf: node01
 """
-REMOVE = "rm -rf /usr/lib/ocf/resource.d/acme /etc/ledger* /opt/ledger /var/log/books /tmp/package*"
+# The agent stays: the cluster may still call it for the deleted resource.
+REMOVE = "rm -rf /etc/ledger* /opt/ledger /var/log/books /tmp/package*"
 
 
 @pytest.fixture
