@@ -24,7 +24,7 @@ from reports.event_rows import change_rows, quoted_rows, table_of
 from reports.excerpts import excerpt_of
 from reports.node_cards import node_cards
 from reports.proof_lines import proofs_of
-from reports.report_data import Excerpt, Placement, Report, StoryStep
+from reports.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.timeline.build_timeline import build_timeline
 from reports.verdict import older_failures
 
@@ -53,7 +53,8 @@ def build_report(
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
     told = with_change_steps(incident, steps(incident))
-    report = _shared_part(incident, findings, version, told, for_terminal=False)
+    report = _shared_part(incident, findings, version, told)
+    report.timeline = _timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.answers = table_of(incident), answers
     report.placement = tuple(
@@ -70,21 +71,32 @@ def build_report(
 
 def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)), for_terminal=True)
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report.timeline = _timeline(incident, report, for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(incident, report)
     return in_original_lines(report, incident.line_maps)
 
 
-def _shared_part(
-    incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[Step], *, for_terminal: bool
-) -> Report:
+def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+    """Return as much of the report as `show` prints by default."""
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    return in_original_lines(report, incident.line_maps)
+
+
+def _timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
+    """Return the timeline, with its focus on the headline."""
+    leading = report.verdict.finding
+    shown = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
+    time = next((finding.time for finding in shown if finding.time is not None), None)
+    return build_timeline(incident, report.node_names, time, for_terminal=for_terminal)
+
+
+def _shared_part(incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[Step]) -> Report:
     """Return what both the files and a terminal show."""
     summary = summary_as_read(incident, findings, version)
     verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
     summary.proofs = proofs_of(incident, findings, verdict)
-    shown = [verdict.finding] if verdict.finding else [entry for entry in findings if not is_outdated(incident, entry)]
-    time = next((finding.time for finding in shown if finding.time is not None), None)
     return Report(
         **vars(summary),
         sources=tuple(incident.sources),
@@ -100,7 +112,7 @@ def _shared_part(
         ),
         inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
-        timeline=build_timeline(incident, summary.node_names, time, for_terminal=for_terminal),
+        timeline=None,
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
         contexts=line_contexts(incident, _quoted(summary)),
         excerpt=Excerpt((), (), 0, ()),

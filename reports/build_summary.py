@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Sequence
 
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.last_state import whereabouts
-from ha_report.incident.history.service_state import service_state
+from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.service_state import down_resources, service_state
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model import FailedOperation
+from ha_report.incident.model import FailedOperation, base_name
 from ha_report.times import utc
 from reports.answer import Clock, answer_of
 from reports.no_failure import has_logs
@@ -55,7 +55,13 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
         findings=tuple(findings),
         proofs={},
         chapters=tabs,
+        running=_running(incident),
     )
+
+
+def _running(incident: Incident) -> tuple[tuple[str, bool], ...]:
+    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
+    return tuple((name, not is_down) for name in sorted(names) if (is_down := is_down_now(incident, name)) is not None)
 
 
 def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
-from reports.summary_data import Verdict
+from reports.summary_data import Proof, Verdict
 
-LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
+LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
 _BUG_NUMBER = when_used(r"^K-\d+:? ")
 ROOM_FOR_CLUE = 70  # characters from which the beginning of a quoted line is worth keeping
@@ -43,6 +43,13 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     parts = finding.parts if finding and finding.parts else (Part(Aspect.CAUSE, subject.cause or ""),)
     runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part)))
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
+
+
+def parts_beside_proof(subject: Finding | Verdict, proof: Proof) -> list[LabelledParts]:
+    """Return the explanation without the quotations that the deciding line shows."""
+    shown = "".join(line.text for line in proof.deciding)
+    groups = labelled_parts(subject)
+    return [group for group in groups if not all(part.words and part.words in shown for part in group.parts)]
 
 
 def _label(part: Part) -> str:

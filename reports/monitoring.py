@@ -15,8 +15,11 @@ from reports.control_characters import one_line
 from reports.finding_parts import short_title
 from reports.summary_data import Summary
 
-LONGEST_TEXT = 800  # characters, so that the numbers after it fit into the 1,024 that old versions of NRPE pass on
+LONGEST_STATUS_TEXT = 100  # characters of the first line, without its performance data
+LONGEST_TEXT = 800  # characters of the long output, so that all fits into the 1,024 that old versions of NRPE pass on
 STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."
+STATE_HELP = f"The state of the cluster: {STATUS_HELP}"
+AUDIT_STATUS_HELP = f"Whether the next failover will work: {STATUS_HELP}"
 
 
 class Status(IntEnum):
@@ -46,11 +49,23 @@ def status_of(state: ServiceState) -> Status:
 
 
 def plugin_line(status: Status, texts: Iterable[str], numbers: Mapping[str, int] | None = None) -> str:
-    """Return the output of a plugin; "|" begins its performance data, so no text may have one."""
-    text = one_line("; ".join(filter(None, texts))).replace("|", "/")
-    text = text if len(text) <= LONGEST_TEXT else f"{text[: LONGEST_TEXT - 3]}..."
-    data = " ".join(f"{name}={number}" for name, number in (numbers or {}).items())
-    return f"CLUSTER {status.name} - {text}" + (f" | {data}" if data else "")
+    """Return the output of a plugin: the texts that fit into its first line, and the others in a line each.
+
+    "|" begins the performance data, so no text may have one.
+    """
+    parts = [one_line(text).replace("|", "/") for text in texts if text]
+    head = f"CLUSTER {status.name} - "
+    room = LONGEST_STATUS_TEXT - len(head)
+    fitting = sum(len("; ".join(parts[: count + 1])) <= room for count in range(len(parts)))
+    first = head + _cut("; ".join(parts[: fitting or 1]), room)
+    if numbers:
+        first += " | " + " ".join(f"{name}={number}" for name, number in numbers.items())
+    long_output = _cut("\n".join(parts[fitting:]), LONGEST_TEXT)
+    return f"{first}\n{long_output}" if long_output else first
+
+
+def _cut(text: str, most: int) -> str:
+    return text if len(text) <= most else f"{text[: most - 3]}..."
 
 
 def nagios(summary: Summary) -> str:
@@ -81,13 +96,23 @@ def prometheus(summary: Summary) -> str:
     return exposition(_gauges(summary), summary.cluster.name)
 
 
+def unknown_status(command: str | None) -> str:
+    """Return the metrics of `show` or `audit` when it could read nothing, as when the cluster is stopped."""
+    name, description = ("audit_status", AUDIT_STATUS_HELP) if command == "audit" else ("status", STATE_HELP)
+    return exposition([Gauge(name, description, [({}, Status.UNKNOWN.value)])], None)
+
+
 def _gauges(summary: Summary) -> Iterator[Gauge]:
     state, finding = summary.state, summary.verdict.finding
-    yield Gauge("status", f"The state of the cluster: {STATUS_HELP}", [({}, status_of(state).value)])
+    yield Gauge("status", STATE_HELP, [({}, status_of(state).value)])
     if state.time_us is not None:
         yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
     for name, count in _counts(state).items():
         yield Gauge(name, f"The number of {name.replace('_', ' ')}.", [({}, count)])
+    running = [({"resource": name}, int(runs)) for name, runs in summary.running]
+    yield Gauge("resource_running", "1 if a resource runs on any node, else 0.", running)
+    if not is_state_unknown(state):
+        yield Gauge("resources_hidden", "Stopped resources that the status does not name.", [({}, state.hidden)])
     outages = [({"resource": outage.name, "trouble": outage.trouble}, outage.since_us) for outage in state.outages]
     nodes = [({"node": node.name}, node.since_us) for node in state.members.down]
     for name, what, found in (("outage", "service that does not run as it should", outages), ("node_down", "node that is down or lost", nodes)):  # fmt: skip

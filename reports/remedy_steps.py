@@ -1,7 +1,7 @@
 """The remedy of a finding as numbered steps: a sentence with its commands, each with its machine and its effect."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
@@ -149,18 +149,25 @@ def remedy_steps(
     return [RemedyStep(sentence, _commands(sentence, lines, nodes, place, resource)) for sentence, lines in groups]
 
 
-def _verification(finding: Finding) -> Iterator[str]:
-    """Yield the lines of a verification, with a sentence before each command that says what it must show."""
-    before = None
-    for text in finding.verify:
-        if text.startswith("$ ") and (before is None or before.startswith("$ ")):
-            expected = next((EXPECTED[start] for start in EXPECTED if text.startswith(f"$ {start}")), None)
-            if text.startswith(OVERVIEW):
-                yield _expected_status(finding)
-            elif before is None:
-                yield expected or Phrase("Check that the fault is gone:")
-        yield text
-        before = text
+def _verification(finding: Finding) -> list[str]:
+    """Return the lines of one step: the cluster's status and the first other check, with what they must show."""
+    sentences: list[str] = []
+    commands: list[str] = []
+    overview: list[str] = []
+    is_complete = False
+    for before, text in pairwise(("$ ", *finding.verify)):
+        if text.startswith(OVERVIEW) and before.startswith("$ "):
+            overview = [text]
+        elif commands and not text.startswith("$ "):
+            is_complete = True
+        elif not is_complete:
+            (commands if text.startswith("$ ") else sentences).append(text)
+    if commands and not sentences:
+        expected = (EXPECTED[start] for start in EXPECTED if commands[0].startswith(f"$ {start}"))
+        sentences.append(next(expected, Phrase("Check that the fault is gone:")))
+    if overview:
+        sentences.insert(0, _expected_status(finding))
+    return [Phrase.joined(sentences), *overview, *commands] if sentences else []
 
 
 def _expected_status(finding: Finding) -> str:
@@ -169,15 +176,15 @@ def _expected_status(finding: Finding) -> str:
     is_cleaned = any(CLEANS_UP.search(command) for command in commands)
     if finding.resource and finding.severity == "error":
         if is_cleaned:
-            return Phrase("{resource} must be running, with no failed action listed:", resource=finding.resource)
-        return Phrase("{resource} must be running:", resource=finding.resource)
+            return Phrase("{resource} must be running, with no failed action listed.", resource=finding.resource)
+        return Phrase("{resource} must be running.", resource=finding.resource)
     if is_cleaned:
-        return Phrase("All resources must be running, with no failed action listed:")
-    return Phrase("All nodes must be online, and all resources running:")
+        return Phrase("All resources must be running, with no failed action listed.")
+    return Phrase("All nodes must be online, and all resources running.")
 
 
 def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
-    """Return the steps of a finding's remedy, and those of its verification, which repeats commands on their machines."""
+    """Return the steps of a finding's remedy, and the one step of its verification, which repeats commands on their machines."""
     # A finding on fencing has the node that was to be fenced, or that on which the device failed.
     place = None if finding.claim.topic == Topic.FENCING else finding.node
     remedy = remedy_steps(finding.remedy, nodes, place, finding.resource)

@@ -18,7 +18,7 @@ from reports.local_times import in_zone
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-FIRST_LINES = 3  # of a proof, which are shown without unfolding
+FIRST_LINES = 3  # of a proof, which differ in kind where they can
 
 
 class FailureGroup(NamedTuple):
@@ -78,6 +78,16 @@ class Proof(NamedTuple):
     rest: tuple[Evidence, ...]
     marked: tuple[str, ...]  # the deciding words
 
+    @property
+    def deciding(self) -> tuple[Evidence, ...]:
+        """The one line that is shown unasked; none if the first ones are all XML, which few people can read."""
+        return tuple(line for line in self.first if not line.text.lstrip().startswith("<"))[:1]
+
+    @property
+    def supporting(self) -> tuple[Evidence, ...]:
+        """All other lines."""
+        return tuple(line for line in (*self.first, *self.rest) if line not in self.deciding)
+
 
 @dataclass(kw_only=True, eq=False, repr=False)
 class Summary:
@@ -94,6 +104,7 @@ class Summary:
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
     chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
+    running: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
         """Return the lines of a finding or a verdict in the order in which they are shown."""
@@ -103,6 +114,15 @@ class Summary:
     def other_findings(self) -> tuple[Finding, ...]:
         """The findings without the one that is the verdict."""
         return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
+
+    @property
+    def pressing_findings(self) -> tuple[Finding, ...]:
+        """The other findings that a first screen names: errors that last, or all on the past where none leads."""
+        if self.verdict.finding is None and not self.verdict.is_healthy:
+            return tuple(found for found in self.findings if not found.claim.is_about_future)
+        return tuple(
+            found for found in self.other_findings if found.severity == "error" and found.claim.over_us is None
+        )
 
     @cached_property
     def in_local_time(self) -> "Self":

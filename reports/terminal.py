@@ -1,4 +1,4 @@
-"""The whole report in a terminal."""
+"""The whole report in a terminal, as `show --all` prints it."""
 
 import re
 from collections.abc import Iterator
@@ -18,12 +18,11 @@ from reports.formatting import (
 )
 from reports.language import language_of
 from reports.node_cards import NodeCard, fail_count_texts, resource_with_role
-from reports.report_data import MergedEvent, Report, StoryStep
+from reports.report_data import MergedEvent, Report
 from reports.summary_data import FailureGroup
-from reports.terminal_finding import answer, explanation, verdict
+from reports.terminal_finding import answer, explanation, story_lines, verdict
 from reports.terminal_style import WIDTH, Terminal, padded
 from reports.timeline import terminal_plot
-from reports.unread import unread
 
 MOST_ROWS = 20  # of each list; the page has all of them
 MORE_STEPS = ("{count} more step", "{count} more steps")
@@ -42,12 +41,8 @@ def lines(
     encoding: str = "utf-8",
     language: str = "en",
     width: int = WIDTH,
-    everything: bool = False,
 ) -> list[str]:
-    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters.
-
-    `everything` adds the files that were read, and the known bugs of which they show no sign.
-    """
+    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
     return [
         *answer(report, terminal),
@@ -56,9 +51,9 @@ def lines(
         *timeline(report, terminal, encoding),
         *what_happened(report, terminal),
         *failures(report, terminal),
-        *other_findings(report, terminal, everything=everything),
+        *other_findings(report, terminal),
         *cluster(report, terminal),
-        *(inputs if everything else not_read)(report, terminal),
+        *inputs(report, terminal),
     ]
 
 
@@ -114,7 +109,7 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
     yield from terminal.wrapped(result, "    ", style="error")
 
 
-def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> Iterator[str]:
+def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
     told = (report.verdict.cause or "") if report.verdict.is_healthy else ""
@@ -126,8 +121,7 @@ def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> I
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)
-    dormant = set(map(id, report.dormant_bugs))
-    advice = [finding for finding in report.advice if everything or id(finding) not in dormant]
+    advice = report.advice
     if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
     for finding in advice[:MOST_ROWS]:
@@ -145,16 +139,7 @@ def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
         if part.folded:
             yield terminal.paint(f"  ... {terminal.say.counted(*MORE_STEPS, len(part.steps))}", "soft")
         else:
-            yield from (line for step in part.steps for line in step_lines(step, report, terminal))
-
-
-def step_lines(step: StoryStep, report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield one step of the story; failures and recoveries have a sign, for readers without colours."""
-    sign = {"error": "!", "good": "+"}.get(step.severity, " ")
-    time = terminal.say.text(clock_text(step.time, common_day(report.window)))
-    text = f"{time} {sign} {terminal.say.text(step.sentence)}"
-    style = {"error": "error", "good": "notice"}.get(step.severity)
-    yield from terminal.wrapped(text, "  ", "      ", style)
+            yield from (line for step in part.steps for line in story_lines(step, report, terminal))
 
 
 def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
@@ -200,16 +185,6 @@ def card_text(card: NodeCard, terminal: Terminal) -> str:
     state = ", ".join([card.node.state or terminal.say("state unknown"), *card.node.roles])
     resources = list_text([resource_with_role(resource) for resource in card.resources], MOST_ROWS)
     return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
-
-
-def not_read(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield what could not be read, and the notes on the input."""
-    found = unread(report)
-    if found:
-        yield from terminal.heading(terminal.say("Limits of the input"))
-    for text in found[:MOST_ROWS]:
-        yield from terminal.wrapped(text, "  ! ", "    ")
-    yield from more_entries(len(found), MORE_ROWS, terminal)
 
 
 def inputs(report: Report, terminal: Terminal) -> Iterator[str]:

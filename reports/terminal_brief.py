@@ -55,8 +55,7 @@ def _state(report: Summary, terminal: Terminal) -> list[str]:
 
 
 def _title(headline: Verdict, terminal: Terminal) -> list[str]:
-    says_so = headline.confidence is None and "not known" in headline.sentence
-    confidence = "" if says_so else confidence_of(headline, terminal)
+    confidence = confidence_of(headline, terminal)
     title = terminal.say.text(short_title(headline.sentence))
     rows = _cut(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
     return [terminal.paint(row, headline.severity) for row in rows]
@@ -139,14 +138,8 @@ def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
 
 
 def _other_findings(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
-    """Yield the rows of the first other errors; where no finding leads, of any others on what happened."""
-    others = [
-        found
-        for found in report.other_findings
-        if (found.severity == "error" or not (report.verdict.finding or found.claim.is_about_future))
-        and found.title not in (report.verdict.cause or "")
-    ]
-    for finding in others[:MOST_OTHERS]:
+    """Yield the rows of the first other findings that need attention."""
+    for finding in report.pressing_findings[:MOST_OTHERS]:
         text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
         yield _cut(text, _FIRST_ROWS, terminal, later="  ")
 
@@ -158,10 +151,10 @@ def _deciding_line(report: Summary, terminal: Terminal) -> list[str]:
 
 def _footer(steps_left: int, terminal: Terminal) -> list[str]:
     if not steps_left:
-        return terminal.wrapped(Phrase("For the full report, omit --brief."), style="soft")
+        return terminal.wrapped(Phrase("For the full report, use --all."), style="soft")
     text = Phrase.counted(
-        "For {count} more step and the full report, omit --brief.",
-        "For {count} more steps and the full report, omit --brief.",
+        "For {count} more step and the full report, use --all.",
+        "For {count} more steps and the full report, use --all.",
         steps_left,
     )
     return terminal.wrapped(text, style="soft")

@@ -1,15 +1,20 @@
 """The answer and the leading finding in a terminal: state, headline, explanation, steps and proof."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import TYPE_CHECKING
 
 from ha_report.incident.finding import Aspect, Finding
 from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
-from reports.finding_parts import LabelledParts, labelled_parts
+from reports.finding_parts import LabelledParts, labelled_parts, short_title
+from reports.formatting import clock_text, common_day
 from reports.remedy_steps import RemedyStep, StepCommand, plan_of, sections
 from reports.summary_data import Summary, Verdict
 from reports.terminal_style import Terminal, columns, padded
+
+if TYPE_CHECKING:
+    from reports.report_data import StoryStep
 
 ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own
@@ -33,6 +38,12 @@ def confidence_of(headline: Verdict, terminal: Terminal) -> str:
     return terminal.say("cause not known") if headline.finding else ""
 
 
+def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
+    """Return the headline, and how sure its cause is."""
+    title, confidence = terminal.say.text(short_title(headline.sentence)), confidence_of(headline, terminal)
+    return terminal.wrapped(f"{title} ({confidence})" if confidence else title, style=headline.severity)
+
+
 def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline, its explanation, what to do, and the proof."""
     say, headline = terminal.say, report.verdict
@@ -51,8 +62,13 @@ def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
 
 
 def explanation(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
-    """Yield the parts of a finding, with their labels in a column; a cause alone needs no label."""
-    groups = labelled_parts(finding)
+    """Yield all parts of a finding."""
+    return labelled_lines(labelled_parts(finding), terminal, indent, title=finding.title)
+
+
+def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: str, *, title: str) -> Iterator[str]:
+    """Yield parts with their labels in a column; a cause alone needs no label.  What `title` quotes is not repeated."""
+    groups = [_without_quotations(group, title) for group in groups]
     if [group.aspect for group in groups] == [Aspect.CAUSE]:
         yield from terminal.wrapped(groups[0].text, indent)
         return
@@ -67,6 +83,14 @@ def explanation(finding: Finding, terminal: Terminal, indent: str = "") -> Itera
         else:
             yield indent + terminal.paint(label, "head") + padded(label, column)[len(label) :] + lines.pop(0).lstrip()
         yield from lines
+
+
+def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
+    """Return only the places of quotations that the title has in full."""
+    if not all(part.words and part.proof and part.words in title for part in group.parts):
+        return group
+    places = (part._replace(sentence=place_of(part.proof[0]), words=None, proof=()) for part in group.parts)
+    return group._replace(label=Phrase("Logged in"), parts=tuple(places))
 
 
 def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterator[str]:
@@ -98,6 +122,15 @@ def quoted_line(line: Evidence, marked: Sequence[str], terminal: Terminal) -> It
     """Yield a line of the proof below its file and line number, with the deciding words marked."""
     yield f"  {terminal.paint(place_of(line), 'soft')}"
     yield from terminal.marked(terminal.wrapped(line.text, "    "), marked)
+
+
+def story_lines(step: "StoryStep", report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield one step of the story; failures and recoveries have a sign, for readers without colours."""
+    sign = {"error": "!", "good": "+"}.get(step.severity, " ")
+    time = terminal.say.text(clock_text(step.time, common_day(report.window)))
+    text = f"{time} {sign} {terminal.say.text(step.sentence)}"
+    style = {"error": "error", "good": "notice"}.get(step.severity)
+    yield from terminal.wrapped(text, "  ", "      ", style)
 
 
 def steps(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:

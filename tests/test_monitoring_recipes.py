@@ -41,7 +41,7 @@ def run(tmp_path):
 
 def test_a_running_service_is_ok_though_it_cannot_fail_over(run):
     state, audit = run(NAGIOS), run(AUDIT)
-    assert (state.returncode, len(state.stdout.splitlines())) == (0, 1)
+    assert state.returncode == 0
     assert (audit.returncode, "CRITICAL" in audit.stdout) == (2, True)
 
 
@@ -49,10 +49,17 @@ def test_a_cluster_that_does_not_answer_is_unknown(run):
     assert run(NAGIOS, cib="/nonexistent").returncode == 3
 
 
-def test_the_file_of_metrics_is_replaced_only_by_a_whole_one(run, tmp_path):
-    run(PROMETHEUS)
-    run(PROMETHEUS, cib="/nonexistent")
-    assert re.search(r"^ha_report_status\S* 0$", (tmp_path / "ha.prom").read_text(), re.MULTILINE)
+def test_a_stopped_cluster_replaces_the_last_good_status(run, tmp_path):
+    for cib, status in ((CIB, 0), ("/nonexistent", 3)):
+        run(PROMETHEUS, cib=cib)
+        assert re.search(rf"^ha_report_status\S* {status}$", (tmp_path / "ha.prom").read_text(), re.MULTILINE)
+
+
+@pytest.mark.promtool
+def test_promtool_accepts_the_alert_rules(run, tmp_path):
+    (tmp_path / "rules.yml").write_text(re.search(r"^```yaml\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)[1])
+    done = run("promtool check rules rules.yml")
+    assert (done.returncode, "3 rules found" in done.stdout) == (0, True)
 
 
 @pytest.mark.skipif(not shutil.which("jq"), reason="needs jq")

@@ -57,14 +57,19 @@ class _Commands(click.Group):
 
     def parse_args(self, context: click.Context, arguments: list[str]) -> list[str]:
         is_show = not context.resilient_parsing and _means_show(arguments)
-        context.meta["is_plugin"] = "--format=nagios" in arguments or ("--format", "nagios") in pairwise(arguments)
+        for form in ("nagios", "prometheus"):
+            context.meta[form] = f"--format={form}" in arguments or ("--format", form) in pairwise(arguments)
         return super().parse_args(context, ["show", *arguments] if is_show else arguments)
 
     def invoke(self, context: click.Context) -> Any:
         try:
             return super().invoke(context)
         except click.ClickException as error:
-            if not context.meta.get("is_plugin"):
+            if context.meta.get("prometheus"):
+                from reports.monitoring import unknown_status  # noqa: PLC0415 - --help loads no report
+
+                click.echo(unknown_status(context.invoked_subcommand))
+            if not context.meta.get("nagios"):
                 raise
             # Monitoring would take the usual statuses 1 and 2 for the state of the cluster.
             from reports.monitoring import Status, plugin_line  # noqa: PLC0415 - --help loads no report

@@ -30,7 +30,7 @@ from reports.summary_data import Summary
 @click.argument("sources", nargs=-1, metavar="[SOURCE]...")
 @click.option("-b", "--brief", is_flag=True, help="Print one screen: what is down, why, and the first steps.")
 @click.option("-a", "--all", "everything", is_flag=True,
-              help="Also print the files that were read, and known bugs of which the files show no sign.")  # fmt: skip
+              help="Print the whole report: all steps, the proof, the timeline, all findings and the files that were read.")  # fmt: skip
 @options.form
 @options.reading
 @options.redact
@@ -88,8 +88,10 @@ def show(
                 build_summary(incident, diagnosis.findings, version=__version__, quotes=brief or form == "json")
             )
             text = _short(summary, form, language)
+        elif everything:
+            text = _whole(incident, diagnosis, mask, language)
         else:
-            text = _whole(incident, diagnosis, mask, language, everything=everything)
+            text = _default(incident, diagnosis, mask, language)
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
         exit_with_problems(problems, monitoring.status_of(summary.state).value)
@@ -110,13 +112,21 @@ def _short(summary: Summary, form: str, language: str) -> str:
     return monitoring.nagios(summary) if form == "nagios" else monitoring.prometheus(summary)
 
 
-def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, *, everything: bool) -> str:
+def _default(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
+    from reports import terminal_default  # noqa: PLC0415
+    from reports.build_report import build_without_timeline  # noqa: PLC0415
+
+    report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__))
+    return "\n".join(terminal_default.lines(report, options.terminal(language)))
+
+
+def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
     from reports import terminal  # noqa: PLC0415
     from reports.build_report import build_for_terminal  # noqa: PLC0415
 
     report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__))
     look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
-    lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), everything=everything, **look)
+    lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), **look)
     return "\n".join(lines)
 
 

@@ -16,7 +16,7 @@ from markupsafe import Markup, escape
 from ha_report import __version__
 from reports.control_characters import encodable, visible
 from reports.formatting import list_text
-from reports.html.markup import breakable, phrase, prose
+from reports.html.markup import breakable, phrase, prose, unbroken
 from reports.language import ENGLISH, Language
 
 TEMPLATES = Path(__file__).parents[1] / "templates"
@@ -66,7 +66,7 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    made.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable}
+    made.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
     made.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
     made.globals |= _gettext_functions(say) | {"language": say.code}
     made.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text

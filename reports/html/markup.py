@@ -83,6 +83,14 @@ def breakable(text: str | None) -> Markup:
     return Markup("<wbr>".join(escape(part) for part in parts))  # noqa: S704 -- each part is escaped
 
 
+def unbroken(command: str) -> Markup:
+    """Return a command whose words stay whole; browsers would end a line after a hyphen."""
+    words = visible(command).split(" ")
+    return Markup(" ").join(
+        Markup('<span class="word">{}</span>').format(word) if "-" in word else word for word in words
+    )
+
+
 @lru_cache(maxsize=4096)  # one line is often shown in the context of several others
 def marked(text: str, words: tuple[str, ...]) -> Markup:
     """Return a text with `words` in <mark>."""

@@ -19,7 +19,7 @@ from ha_report.times import local
 from reports import markdown
 from reports.differences_table import differences_table
 from reports.excerpts import shortened_story
-from reports.finding_parts import further_reading, labelled_parts, short_title
+from reports.finding_parts import further_reading, parts_beside_proof, short_title
 from reports.formatting import (
     clock_text,
     common_day,
@@ -132,7 +132,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "most_rows": MOST_ROWS,
         "few_rows": FEW_ROWS,
         "in_english": in_english,
-        "labelled_parts": labelled_parts,
+        "parts_beside_proof": parts_beside_proof,
         "differences": differences_table(report.differences),
         "most_cards": MOST_CARDS,
     }

@@ -226,6 +226,11 @@ def _focus(
         first = time if first - time <= NEAR else first
     for time in [time for time in known if time > about]:
         last = time if time - last <= NEAR else last
+    # The state lines name the outages that last, so their beginnings are in view, too.
+    lasting = [
+        bar.begin for lane in lanes for bar in lane.bars if bar.state == "down" and begin < bar.begin < end <= bar.end
+    ]
+    first, last = min([first, *lasting]), max([last, *lasting])
     room = max((last - first) / 4, timedelta(seconds=5))
     focus = max(first - room, begin), min(last + room, end)
     return focus if focus[1] - focus[0] < (end - begin) * LONGEST_FOCUS else None

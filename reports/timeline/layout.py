@@ -26,7 +26,7 @@ SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no le
 HEIGHT, TALL, TOP = 18, 30, 4  # pixels of bars, of lanes with bars that overlap, and above them
 ERRORS, GAP = 34, 8  # percent of the strip's height: the errors at its top, and the space between them and the lines
 WITH_NODE_LETTER = ("started", "promoted", "unpromoted", "part", "possibly")  # states of bars
-_IN_LEGEND = ("possibly", "twice", "silent", "busy")  # states that are hatched
+_IN_LEGEND = ("down", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 # Distances between ticks, in seconds; timeline_axis.js has the same.
 STEPS_S = (
@@ -113,7 +113,7 @@ class TimelineLayout(NamedTuple):
 
     @property
     def kinds(self) -> list[str]:
-        """The kinds that the legend explains: of marks, then of hatched bars."""
+        """The kinds that the legend explains: of marks, then of bars."""
         lanes = list(with_members(self.timeline.lanes))
         marks = {mark.kind for lane in lanes for mark in lane.marks}
         bars = {bar.state for lane in lanes for bar in lane.bars}

@@ -6,7 +6,7 @@ timeline_words.html.j2.
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import cached_property
 from typing import NamedTuple
@@ -17,7 +17,6 @@ from ha_report.incident.model import Evidence
 from reports.formatting import clock_text
 from reports.report_data import Bar, Lane, Mark
 from reports.timeline.affected import with_members
-from reports.timeline.brief import brief_timeline
 from reports.timeline.layout import (
     TOP,
     WITH_NODE_LETTER,
@@ -35,6 +34,7 @@ SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
 _HATCHED = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")
+_HATCHED_EDGE = 4  # pixels
 _WITHOUT_TEXT = ("silent", "busy")
 _BETWEEN_LISTS = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTING = ("how",)  # words of a mark that choose its sentence and do not appear in it
@@ -94,7 +94,6 @@ class SvgWriter:
     printed: Callable[[str], str]  # a text as the page prints it, in its language
     day: date | None  # the day that times need not repeat
     in_english: str  # the attribute of elements that quote logs
-    end: datetime | None = None  # of the files, if the timeline shows only a part of their time
     folder: str = ""  # in which all files are, so that the page leaves it out
     _sentences: dict[tuple[object, ...], str] = field(default_factory=dict)  # with places for the words of a mark
 
@@ -117,14 +116,14 @@ class SvgWriter:
     ) -> str:
         layout, in_one_snapshot = self.layout, bar.begin == bar.end
         length = "" if in_one_snapshot else self.printed(duration_text(bar.begin, bar.end))
-        is_over = bar.end < (self.end or layout.timeline.end)
+        is_over = bar.end < layout.timeline.end
         text, letter = self._texts(bar, length if is_over else "", state)
         box, fitting = layout.box(bar, height), layout.text(bar, text, letter, taken)
         roomy = "roomy" if fitting.fits_phone else ""
         classes = filter(None, ("bar", bar.state, "dc" if bar.dc else "", self.colour(bar.node), roomy))
         time = f"{span_text(bar.begin, bar.end, self.day)} ({length})" if length else clock_text(bar.begin, self.day)
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
-        hatch = f'<rect {frame} fill="url(#hatch)"/>' if bar.state in _HATCHED else ""
+        hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED else ""
         words = state("down-since" if bar.state == "down" and not is_over else bar.state, bar.dc, bar.node, bar.number)
         return (
             f'<g class="{" ".join(classes)}"{_data("text", text)}{_data("letter", letter)}'
@@ -150,16 +149,6 @@ class SvgWriter:
         words = "" if bar.state in _WITHOUT_TEXT else state(bar.state, bar.dc, bar.node, bar.number, brief=True)
         names_node = bar.state in WITH_NODE_LETTER and bar.node
         return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
-
-    def brief(self, begin: datetime | None = None, end: datetime | None = None) -> "SvgWriter | None":
-        """Return the writer of the timeline under the headline of an incident; None if nothing was in trouble."""
-        timeline = brief_timeline(self.layout.timeline, (begin, end) if begin and end else None)
-        return timeline and replace(self, layout=self.layout._replace(timeline=timeline), end=self.layout.timeline.end)
-
-    @property
-    def lanes(self) -> tuple[Lane, ...]:
-        """The lanes from the top."""
-        return self.layout.timeline.lanes
 
     @cached_property
     def _connections(self) -> dict[int, list[Connection]]:
@@ -209,6 +198,12 @@ class SvgWriter:
 def _data(name: str, value: object) -> str:
     """Return a data attribute; "" if it has no value."""
     return f' data-{name}="{value}"' if value else ""
+
+
+def _hatching(box: Box, *, has_text: bool) -> str:
+    """Return the hatching of a bar; with a text, only its lower edge is hatched."""
+    height = _HATCHED_EDGE if has_text else box.height
+    return f'<rect x="{box.x}" width="{box.width}" y="{box.y + box.height - height}" height="{height}" fill="url(#hatch)"/>'
 
 
 def _arrow(box: Box) -> str:

@@ -55,7 +55,8 @@ def show(tmp_path):
 @pytest.mark.parametrize(("text", "status"), STATES.values(), ids=STATES)
 def test_all_formats_have_the_status_of_the_present(show, text, status):
     plugin = show(text, "--format", "nagios")
-    assert (plugin.exit_code, len(plugin.stdout.splitlines())) == (status, 1)
+    assert plugin.exit_code == status
+    assert len(plugin.stdout.splitlines()[0].partition(" | ")[0]) <= 100
     assert plugin.stdout.startswith(f"CLUSTER {Status(status).name} - ")
     assert f"\nha_report_status {status}\n" in show(text, "--format", "prometheus").stdout
     document = json.loads(show(text, "--format", "json").stdout)
@@ -67,16 +68,23 @@ def test_check_still_fails_for_a_failure_that_the_plugin_lets_pass(show):
     assert show(RECOVERED, "--check").exit_code == 4
 
 
-def test_the_plugin_names_what_is_down_and_why_before_its_numbers(show):
-    text, numbers = show(DOWN, "--format", "nagios").stdout.split("|")
+def test_the_plugin_names_what_is_down_before_its_numbers_and_then_why(show):
+    first, _, long_output = show(DOWN, "--format", "nagios").stdout.partition("\n")
+    text, numbers = first.split("|")
     assert "Down now: web" in text
-    assert 'a / b is "bad"' in text
+    assert 'a / b is "bad"' in long_output
     assert "resources_running=0" in numbers.split()
+
+
+@pytest.mark.parametrize(("state", "value"), [("Started red", 1), ("Stopped", 0), ("Stopped (disabled)", 0)])
+def test_a_resource_has_its_metric_whatever_stopped_it(show, state, value):
+    metrics = show(STATUS.format(nodes=BOTH, web=state, failed=""), "--format", "prometheus").stdout
+    assert f'ha_report_resource_running{{resource="web"}} {value}' in metrics.splitlines()
 
 
 def test_a_long_line_keeps_its_numbers():
     line = plugin_line(Status.OK, ["a\nb " * 900], {"nodes": 2})
-    assert (line.count("\n"), line[-10:]) == (0, " | nodes=2")
+    assert line.splitlines()[0][97:] == "... | nodes=2"
     assert len(line) < 1024
 
 
@@ -84,7 +92,7 @@ def test_a_long_line_keeps_its_numbers():
 @pytest.mark.parametrize("mistake", [("missing",), ("--no-such-option", "x"), ("--check", "x")])
 def test_a_plugin_that_cannot_run_says_unknown_and_not_critical(command, mistake):
     done = run(command, "--format", "nagios", *mistake)
-    assert (done.exit_code, len(done.stdout.splitlines())) == (3, 1)
+    assert done.exit_code == 3
     assert done.stdout.startswith("CLUSTER UNKNOWN - ")
 
 

@@ -8,7 +8,6 @@ from reports.language import ENGLISH
 from reports.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.timeline import terminal_plot
 from reports.timeline.affected import fold_quiet, is_quiet
-from reports.timeline.brief import brief_timeline
 from reports.timeline.layout import TimelineLayout, count_width, duration_text, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timelines import bar, second
@@ -108,17 +107,6 @@ def test_a_node_on_which_something_failed_is_not_folded():
 def test_a_clone_is_quiet_while_one_node_stays_promoted(later, expected):
     bars = (bar(0, 30, "promoted"), bar(30, 60, "promoted")._replace(node=later))
     assert is_quiet(Lane("db", "clone", bars)) is expected
-
-
-def test_trouble_of_only_a_node_or_only_a_resource_is_shown_under_the_headline():
-    lost, down = node("node01", Bar(second(20), second(30), "lost")), web(Bar(second(20), second(30), "down"))
-    assert brief_timeline(timeline(nodes=(lost,))).lanes == (lost,)
-    assert brief_timeline(timeline(down)).lanes == (down,)
-
-
-def test_an_outage_that_lasts_is_shown_around_its_begin():
-    brief = brief_timeline(timeline(web(bar(0, 20), Bar(second(20), second(60), "down"))))
-    assert (brief.begin, brief.end) == (second(15), second(25))
 
 
 def test_the_terminal_has_the_nodes_in_the_order_of_their_letters_then_the_resources():

@@ -41,7 +41,7 @@ _FEWEST_HOURS = 4  # failures of a night must still be listed in the morning
 
 
 # The sentence before the commands of `cleanup`.
-CLEAN_UP = Phrase("Once the cause is fixed, clean up. This clears the failure, so the cluster can use the node again:")
+CLEAN_UP = Phrase("Once the cause is fixed, clear the failure:")
 
 
 def cleanup(_incident: Incident, resource: str, node: str | None) -> Command:

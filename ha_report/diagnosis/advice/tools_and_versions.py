@@ -7,6 +7,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.node_system import system_of
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
@@ -28,7 +29,7 @@ _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
 @per_incident
 def shells(incident: Incident) -> tuple[Shell, ...]:
-    """Return the shells that this cluster has, "crm" or "pcs"; both if it is not known."""
+    """Return the shells that this cluster uses, "crm" or "pcs"; both if it is not known."""
     formats = {configuration.source_format for configuration in configurations(incident)}
     found = {shell for _, shell in _PACKAGES if shell in formats}
     found |= {shell for package, shell in _PACKAGES if package_version(incident, package)}
@@ -36,7 +37,16 @@ def shells(incident: Incident) -> tuple[Shell, ...]:
     found |= {"pcs" for snapshot in incident.snapshots if snapshot.format == _STATUS and snapshot.cluster.name}
     if is_1_0(incident):
         return ("crm",)  # pcs came with 1.1
+    if len(found) > 1:
+        found = _shells_in_use(incident) or found
     return tuple(shell for _, shell in _PACKAGES if shell in found) or _shells_of_distribution(incident)
+
+
+def _shells_in_use(incident: Incident) -> set[Shell]:
+    """Return the shells that administrators ran through sudo."""
+    commands = (row.command for node in incident.nodes for row in system_of(incident, node.name).sudo_commands)
+    programs = {command.partition(" ")[0].rpartition("/")[2] for command in commands}
+    return {shell for _, shell in _PACKAGES if shell in programs}
 
 
 def _shells_of_distribution(incident: Incident) -> tuple[Shell, ...]:

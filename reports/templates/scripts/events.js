@@ -17,6 +17,7 @@
   const frame = table.parentElement;
   const controls = document.querySelector(".filters[data-for=events-table]");
   const everything = document.getElementById("all-events");
+  const unfold = () => (document.querySelector("#events > details").open = true);
   const pager = document.querySelector("#events .pager");
   const control = (name) => controls.querySelector(`[data-filter=${name}]`);
   const { clock, made } = eventRows;
@@ -185,6 +186,7 @@
       }
       state.page = Math.floor(place / PAGE);
       draw();
+      unfold();
       document.getElementById(`e${lead}`).scrollIntoView({ block: "center" });
     };
 
@@ -210,6 +212,7 @@
         control("text").value = asked;
         filter();
         if (address.get("t") === null && location.hash.includes("q=")) {
+          unfold();
           document.getElementById("events").scrollIntoView();
         }
       }

@@ -58,17 +58,6 @@
     });
   };
 
-  // The axis below a headline has labels such as "03:12:04" and "11-23 03:12".
-  const shownTick = (text, zone) => {
-    const [, day, clock] = /^(\d\d-\d\d )?(\d\d:\d\d.*)$/.exec(text) ?? [];
-    if (!clock) {
-      return text;
-    }
-    const date = day ? `${firstDay.slice(0, 5)}${day.trim()}` : firstDay;
-    const there = new Date(parsed(date, clock) + zone.offset).toISOString().replace("T", " ");
-    return there.slice(day ? 5 : 11, 11 + clock.length);
-  };
-
   // The texts that name the zone: behind a time, behind the time of a window, in the axis and in the last lines of the page.
   const isAboutZone = (node) => {
     const text = node.data;
@@ -95,8 +84,7 @@
   let others = null; // found when first needed, as a page has thousands of texts
   const read = () => ({
     texts: [{ node: period, text: period.data }, ...textsAboutZone()],
-    titles: all(".lanes title, .brief .bar text").map((element) => ({ element, text: element.textContent })),
-    ticks: all(".brief .tick").map((element) => ({ element, text: element.textContent })),
+    titles: all(".lanes title").map((element) => ({ element, text: element.textContent })),
     labels: all(".second[aria-label]").map((element) => ({ element, text: element.ariaLabel })),
   });
 
@@ -108,7 +96,6 @@
     times.forEach((time) => (time.element.textContent = shownTime(time, zone)));
     others.texts.forEach(({ node, text }) => (node.data = renamed(text)));
     others.titles.forEach(({ element, text }) => (element.textContent = converted(text, zone)));
-    others.ticks.forEach(({ element, text }) => (element.textContent = shownTick(text, zone)));
     others.labels.forEach(({ element, text }) => (element.ariaLabel = renamed(text)));
     const [day, ...more] = daysIn(zone);
     events?.setAttribute("data-day", more.length > 0 ? "several" : day); // its rows have the date only where it differs
