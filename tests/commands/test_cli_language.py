@@ -44,8 +44,8 @@ def test_the_terminal_speaks_it_too(run, tmp_path):
         "Nov 23 03:14:13 node01 crmd: [124]: info: process_lrm_event: LRM operation r_ip_monitor_5000 (call=5, rc=7,"
         " cib-update=16, confirmed=false) not running\n"
     )
-    assert "根拠" in run("show", "--lang", "ja", "ha-log").output
-    assert "根拠" not in run("show", "ha-log").output
+    assert "根拠" in run("show", "--all", "--lang", "ja", "ha-log").output
+    assert "根拠" not in run("show", "--all", "ha-log").output
 
 
 def test_a_language_that_there_is_not_is_refused_with_those_that_there_are(tmp_path, monkeypatch):

@@ -48,7 +48,7 @@ def test_analyze_prints_the_state_and_the_headline_unless_it_is_quiet(log):
 
 
 def test_show_draws_with_blocks_where_the_terminal_has_them():
-    assert "\N{FULL BLOCK}" in run("show", str(demo.path("nic"))).stdout
+    assert "\N{FULL BLOCK}" in run("show", "--all", str(demo.path("nic"))).stdout
 
 
 def test_the_page_of_a_diff_keeps_the_ending_that_it_is_given(log, tmp_path):

@@ -97,7 +97,7 @@ def test_a_proof_leads_to_its_line_in_the_timeline():
 
 def test_the_commands_can_be_copied():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
-    assert "<code>crm_resource --cleanup --resource r_ip --node node02</code><button" in html
+    assert "<code>crm_resource --cleanup --resource r_ip --node node02</code><button" in re.sub("</?span.*?>", "", html)
 
 
 def test_a_crowded_timeline_says_where_the_rest_is():

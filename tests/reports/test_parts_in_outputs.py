@@ -62,15 +62,14 @@ def text_of(element):
     return "".join(element.itertext())
 
 
-def test_the_page_labels_each_part_and_quotes_the_words_of_the_program(tree):
+def test_the_page_labels_each_part_and_leaves_the_quotation_to_the_proof(tree):
     parts = tree.find(".//section[@id='verdict']//dl")
-    assert [text_of(label) for label in parts.iter("dt")] == LABELS
-    assert text_of(parts.find(".//blockquote")) == "<b> is no host"
+    assert [text_of(label) for label in parts.iter("dt")] == [LABELS[0], *LABELS[2:]]
 
 
-def test_the_proof_on_the_page_has_three_lines_and_begins_with_the_deciding_words(tree):
+def test_the_proof_on_the_page_is_the_deciding_line(tree):
     first, rest = tree.findall(".//section[@id='verdict']//ul[@class='proof']")
-    assert (len(first), len(rest)) == (3, len(FINDING.evidence) - 3)
+    assert (len(first), len(rest)) == (1, len(FINDING.evidence) - 1)
     assert [text_of(mark) for mark in first[0].iter("mark")] == [text_of(mark) for mark in first.iter("mark")]
     assert text_of(first[0].find(".//mark")) == "<b> is no host"
 

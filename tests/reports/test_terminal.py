@@ -41,7 +41,6 @@ def test_nothing_failed_is_told_with_what_was_read():
     assert text.startswith("Current state not known\n")
     assert "\n\nNo failed operation found in 1 file" in text
     assert "The files of node01 cover 2026-11-23" in " ".join(text.split())
-    assert "understood" not in text
 
 
 def test_what_is_left_out_is_counted():

@@ -110,7 +110,7 @@ def test_a_long_explanation_leaves_room_for_the_command_with_its_node_and_effect
 def test_a_command_is_never_shown_without_the_warning_before_it():
     text = brief(remedy=(LONG, "Then:", Command("drbdadm invalidate r0", "destroys")), verify=())
     assert "drbdadm" not in text
-    assert text.endswith("For 2 more steps and the full report, omit --brief.")
+    assert text.endswith("For 2 more steps and the full report, use --all.")
 
 
 def test_the_brief_answer_marks_the_verification_and_names_another_error():

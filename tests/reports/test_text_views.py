@@ -21,13 +21,13 @@ def report_of(made, *findings):
     return build_report(made, findings, version=VERSION)
 
 
-def printed(made, *findings, colour=False, everything=False):
-    return terminal.lines(report_of(made, *findings), colour=colour, everything=everything)
+def printed(made, *findings, colour=False):
+    return terminal.lines(report_of(made, *findings), colour=colour)
 
 
-def section(title, made, *findings, everything=False):
+def section(title, made, *findings):
     """Return the lines below a heading in the terminal."""
-    lines = [*printed(made, *findings, everything=everything), ""]
+    lines = [*printed(made, *findings), ""]
     begin = lines.index(title) + 1
     return lines[begin : lines.index("", begin)]
 
@@ -40,8 +40,7 @@ def test_the_terminal_lists_advice_apart_from_what_happened():
     lost = of_rule(NO_ROUTE, "node-lost", title="node02 was lost", cause="It hung.")
     advice = of_rule(NO_ROUTE, "known-issue", severity="notice", title="A known bug")
     assert section("Also found", nic_none(), NO_ROUTE, lost, advice) == ["  node02 was lost (certain)", "    It hung."]
-    assert "  A known bug" not in printed(nic_none(), NO_ROUTE, lost, advice)
-    listed = section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice, everything=True)
+    listed = section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice)
     assert listed == ["  A known bug"]
 
 
@@ -63,11 +62,10 @@ def test_without_a_story_only_events_that_are_severe_have_a_colour():
     ]
 
 
-def test_the_terminal_names_what_was_not_read_and_on_request_all_files():
+def test_the_whole_report_names_all_files():
     skipped = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
     made = incident(inputs=[InputFile("a.txt"), log("ha-log", "node01", events=3), *skipped])
-    assert section("Limits of the input", made) == ["  ! core: skipped, binary"]
-    assert section("Read", made, everything=True)[1:] == [
+    assert section("Read", made)[1:] == [
         "  a.txt: format not known, 0 B, 0 events",
         "  ha-log: pacemaker-2, 80 kB, 3 events",
         "  core: skipped, binary",

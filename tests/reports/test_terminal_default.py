@@ -1,0 +1,60 @@
+"""What `show` prints by default: at most 40 lines, with the deciding line once, and a word on what is left out."""
+
+import pytest
+
+from ha_report.diagnosis.advice import Command
+from ha_report.incident.finding import Aspect, Claim, Part
+from ha_report.incident.model import Evidence, InputFile
+from reports import terminal_default
+from reports.build_report import build_without_timeline
+from reports.terminal_style import Terminal
+from tests.reports.incidents import NO_ROUTE, VERSION, incident, nic_none
+
+WORDS = "could not bind the socket"
+LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
+PARTS = (
+    Part(Aspect.CAUSE, "The port is taken."),
+    Part(Aspect.SAID, f"shop said: {WORDS}.", (LINE,), "shop", WORDS),
+    Part(Aspect.CHANGED, "The package stunnel4 was installed."),
+)
+FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(LINE,))
+
+
+def shown(*findings, made=None):
+    report = build_without_timeline(made or nic_none(), findings, version=VERSION)
+    return "\n".join(terminal_default.lines(report, Terminal()))
+
+
+@pytest.mark.parametrize("title", ["shop could not start", f"shop could not start: {WORDS}"])
+def test_the_deciding_line_is_quoted_once_and_has_its_place(title):
+    text = shown(FINDING._replace(title=title))
+    assert (text.count(WORDS), text.count("node02/syslog:138")) == (1, 1)
+
+
+def test_a_long_remedy_loses_its_last_steps_and_says_so():
+    remedy = [line for number in range(20) for line in (f"Look at disk {number}:", Command(f"ls /disk{number}"))]
+    text = shown(FINDING._replace(remedy=tuple(remedy), verify=()))
+    kept = text.count("$ ls ")
+    assert len(text.splitlines()) <= 40
+    assert f"$ ls /disk{kept - 1}\n" in text
+    assert "stunnel4" in text
+    assert text.endswith(f"Add --all for {20 - kept} more steps, the proof and the timeline.")
+
+
+def test_to_verify_is_one_step():
+    verify = ("The directory must exist:", Command("ls /srv"), Command("crm_mon -1rf"))
+    step = shown(FINDING._replace(remedy=(), verify=verify)).partition("Verify\n")[2].partition("\n\n")[0]
+    assert step.startswith("  1. r_ip must be running. The directory must exist:")
+    assert (step.count("$ "), "  2. " in step) == (2, False)
+
+
+@pytest.mark.parametrize(("over_us", "is_named"), [(None, True), (1, False)])
+def test_another_error_is_named_while_it_lasts(over_us, is_named):
+    other = NO_ROUTE._replace(title="db cannot start", claim=Claim(over_us=over_us))
+    assert ("db cannot start" in shown(FINDING, other)) is is_named
+
+
+def test_what_was_not_read_is_named_unless_nothing_is_lost():
+    inputs = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
+    text = shown(made=incident(inputs=inputs))
+    assert [line for line in text.splitlines() if line.startswith("!")] == ["! core: skipped, binary"]
