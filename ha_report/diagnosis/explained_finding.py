@@ -8,6 +8,7 @@ from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.faults.paths import correction
+from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
@@ -21,8 +22,7 @@ from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.operations.failures import is_logged
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.incident.service_names import is_one_of
 from ha_report.incident.system_facts import ConfigFile
 from ha_report.incident.trouble import Trouble, TroubleKind
@@ -79,7 +79,7 @@ def explained(
         parts=(
             *said,
             *(part for part in draft.parts if is_own or cause.time_helps or part.aspect is not Aspect.OPEN),
-            *_facts(incident, explanation),
+            *_facts(explanation),
             Part(Aspect.OPEN, _caveat(explanation)),
             *_not_gathered(incident, explanation),
         ),
@@ -88,7 +88,7 @@ def explained(
             *(line for part in said for line in part.proof),
             *(() if is_own else quotes(incident, sources)),
         ),
-        remedy=_remedy(incident, explanation, frame, draft),
+        remedy=_remedy(incident, explanation, frame, draft, alike),
         verify=draft.verify if is_own else _verify(incident, draft, explanation),
         references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
         symptom=row.id if row and not row.event else draft.symptom,
@@ -123,8 +123,14 @@ def _title(draft: Finding, explanation: Explanation, frame: Frame) -> str:
         is_unknown = cause.basis is Basis.RULE and cause.status is Status.OPEN and draft.claim.is_cause_unknown
         return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
     if not _has_speaker(headline):
-        return with_clue(title, headline.words)
-    return Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
+        whole = with_clue(title, headline.words)
+    else:
+        whole = Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
+    if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
+        return whole
+    if cause.row and not cause.row.restates and headline.source is None:
+        return title
+    return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
 
 
 def with_clue(title: str, words: str) -> Phrase:
@@ -230,7 +236,7 @@ def _agent_name(trouble: Trouble) -> str | None:
     return None if trouble.agent == UNKNOWN_FENCE_AGENT else trouble.agent_type
 
 
-def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
+def _facts(explanation: Explanation) -> Iterator[Part]:
     """Yield the facts that bear on the cause, and what is ruled out or still open."""
     cause, fault = explanation.cause, explanation.fault
     yield from cause.parts
@@ -248,15 +254,11 @@ def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
             Phrase.counted("Possible cause: {causes}.", "Possible causes: {causes}.", len(still_open), causes=causes),
         )
         yield from (fact for each in still_open for fact in each.parts)
-    trouble = explanation.trouble
-    has_waited = trouble.timed_out and trouble.operation != "stop"
-    if trouble.failure and has_waited and cause.basis is not Basis.RULE and not cause.time_helps:
-        at = Phrase(" at {time}", time=clock(trouble.time_us)) if is_logged(incident, trouble.failure) else ""
-        words = {"resource": trouble.resource, "operation": trouble.operation, "at": at}
-        yield Part(Aspect.IMPACT, Phrase("{resource} kept waiting until its {operation} timed out{at}.", **words))
 
 
-def _remedy(incident: Incident, explanation: Explanation, frame: Frame, draft: Finding) -> tuple[str, ...]:
+def _remedy(
+    incident: Incident, explanation: Explanation, frame: Frame, draft: Finding, alike: Sequence[Explanation]
+) -> tuple[str, ...]:
     """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
     trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
     advice, own = _advice(explanation), draft.remedy
@@ -279,7 +281,7 @@ def _remedy(incident: Incident, explanation: Explanation, frame: Frame, draft: F
         elif known.row and known.row.restates and reason.origin is Origin.SERVICE and not known.time_helps:
             steps = *frame.before, *frame.after
         if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
-            first = first or _about(incident, trouble, reason)
+            first = first or _about(incident, trouble, reason, alike)
     # The steps after a failed stop protect the data, and stay first.
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
@@ -304,10 +306,11 @@ def _advice(explanation: Explanation) -> tuple[str, ...]:
     return ()
 
 
-def _about(incident: Incident, trouble: Trouble, reason: Statement) -> tuple[str, ...]:
+def _about(incident: Incident, trouble: Trouble, reason: Statement, alike: Sequence[Explanation]) -> tuple[str, ...]:
     """Return the step for a reason of which the files show no more."""
     files = [file.path for file in _own_files(incident, trouble)]
-    return (correction(trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
+    nodes = listed(each.trouble.node for each in alike if each.trouble.node)
+    return (correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
 
 
 def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:

@@ -112,3 +112,9 @@ class Finding(NamedTuple):
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # those that do so at once, whatever the cause
+
+    @property
+    def deciding(self) -> Part | None:
+        """The part whose first line of proof decides: a program's own words, else the first fact on the cause."""
+        proved = (part for aspect in (Aspect.SAID, Aspect.CAUSE) for part in self.parts if part.aspect is aspect)
+        return next((part for part in proved if part.proof), None)

@@ -148,6 +148,9 @@ class Symptom:
     waits: bool = False  # can be the reason for a timeout
     time_helps: bool = True  # a longer timeout can be enough
     in_use: str = ""  # the path whose users {users} names
+    error_class: str = ""  # decides what is looked up
+    similar: str = ""  # regex in lower case for vaguer words of that class
+    changed_by: str = ""  # regex for the commands, files and packages whose change can cause it
     # Of daemons
     programs: tuple[str, ...] = ()
     down: str = DAEMON_DOWN

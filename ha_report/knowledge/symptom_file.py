@@ -34,7 +34,9 @@ _OF_MESSAGES = (
 )
 # The kinds of rows, by the key that makes one, with the keys that not all kinds have.
 _KEYS = {
-    "agents": frozenset(f"{_OF_MESSAGES} operations rcs system_log waits time_helps in_use".split()),
+    "agents": frozenset(
+        f"{_OF_MESSAGES} operations rcs system_log waits time_helps in_use error_class similar changed_by".split()
+    ),
     "programs": frozenset(
         f"{_OF_MESSAGES} severity down follows least expected_near lasting departure needs_network".split()
     ),
@@ -167,7 +169,7 @@ def _in_keys(row: Table) -> Iterator[tuple[Place, str]]:
 
 
 def _in_expressions(row: Table) -> Iterator[tuple[Place, str]]:
-    for key in ("system_log", "regex"):
+    for key in ("system_log", "similar", "changed_by", "regex"):
         try:
             re.compile(row.get(key, ""))
             groups = re.compile(from_run_start(row.get(key, ""))).groupindex

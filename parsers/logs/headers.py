@@ -20,7 +20,9 @@ _PREFIX = when_used(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
     r"(?=[A-Z][a-z]{2} [ \d]\d \d\d:|\d{4}[-/]\d\d[-/]\d\d[T_ ]|[\w.-]{1,80}\([^()\s]{1,80}\)\[\d|<\d{1,3}>1 )"
 )
-_OWN_LABEL = when_used(r"^[a-zA-Z]+:\s+(?=\S)")  # a level of the program's own, or its name once more
+_OWN_LABEL = when_used(
+    r"^[a-zA-Z]+(?<!\wError)(?<!Exception):\s+(?=\S)"
+)  # a level of the program's own, or its name once more
 # These match lines of other formats too, so the others are always tried first.
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}

@@ -1,14 +1,16 @@
 """What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
 
 import posixpath
+from bisect import bisect_left, bisect_right
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.incident import troubles
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures_at
+from ha_report.incident.operations.failures import failures_at, failures_of_resource
 from ha_report.incident.operations.jobs import is_recurring_monitor, jobs_before
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import shortened
@@ -16,6 +18,7 @@ from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
+_WORKED = 5 * SECOND  # a service that ends sooner never got to work
 _REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
 
 
@@ -62,3 +65,20 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
     parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
     return Hypothesis(Basis.COINCIDENCE, "likely", clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+
+
+def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
+    """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
+    starts, failures = _starts_and_failures(incident, resource)
+    place = bisect_left(starts, failed_us)
+    first = bisect_right(failures, starts[place - 1] if place else 0)
+    return min([*failures[first : first + 1], failed_us])
+
+
+@per_incident
+def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
+    """Return when a resource began to run for a while, and when it failed, each in order."""
+    stays = stays_of(incident, resource)
+    starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > _WORKED)
+    failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
+    return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))

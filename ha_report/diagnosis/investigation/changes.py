@@ -1,4 +1,4 @@
-"""What changed between the last success and a failure, and touches what failed.  A change is never called the cause."""
+"""What changed between the last success and a failure, and touches what failed."""
 
 from __future__ import annotations
 
@@ -10,6 +10,9 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import is_command
+from ha_report.diagnosis.investigation.before import onset_of
+from ha_report.diagnosis.investigation.headlines import fitted
+from ha_report.diagnosis.investigation.triggered_finding import with_trigger
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.changes.change import (
@@ -41,10 +44,12 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.service_names import programs_of
+from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
+_MOST_TRIGGERED = 12
 _AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint
 _OPEN_TO_ALL = " 0755"  # as nearly all folders on the way to a file are: that locks nobody out
 _MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
@@ -90,6 +95,25 @@ class _Subject(NamedTuple):
 
 
 def with_changes(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with its trigger, or else with the changes that touch it; a failure gets a short headline."""
+    if finding.claim.topic is not Topic.FAULT or base_name(finding.resource or "") not in _failures_by_resource(
+        incident
+    ):
+        return _with_touching(incident, finding)
+    failure = _recent_failure(incident, finding)
+    triggered = with_trigger(incident, finding, troubles.of_failure(incident, failure)) if failure else None
+    finding = triggered or _with_touching(incident, finding)
+    return finding._replace(title=fitted(finding.title))
+
+
+def _recent_failure(incident: Incident, finding: Finding) -> Failure | None:
+    """Return the failure with which a finding begins, if it is among the latest: a search for a trigger reads the log."""
+    subject = base_name(finding.resource or ""), finding.node, microseconds(finding.time) if finding.time else 0
+    recent = failures(incident)[-_MOST_TRIGGERED:]
+    return next((each for each in recent if (each.resource, each.node, each.time_us) == subject), None)
+
+
+def _with_touching(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with the few changes that touch it, or with the proof that the configuration has not changed."""
     claim = finding.claim
     if claim.is_about_future or claim.depth is Depth.ADVICE or claim.topic in (Topic.MISSING_DATA, Topic.OLD_RECORD):
@@ -97,6 +121,8 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
     if finding.time is None and claim.topic is not Topic.HELD_BACK:
         return finding
     time_us = microseconds(finding.time) if finding.time else END_OF_TIME
+    if claim.topic is Topic.FAULT and finding.resource:
+        time_us = onset_of(incident, base_name(finding.resource), time_us)
     touching = _touching(incident, finding, time_us) if changes_of(incident) else []
     parts = [_told(incident, same, time_us) for same in touching] or _unchanged(incident, finding, time_us)
     return finding._replace(parts=(*finding.parts, *parts), remedy=_with_check(finding, touching)) if parts else finding
@@ -105,8 +131,9 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
 def _with_check(finding: Finding, touching: Sequence[Sequence[Change]]) -> tuple[str, ...]:
     """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
     claim, steps = finding.claim, finding.remedy
-    edits = [same for same in touching if same[-1].kind == FILE]
-    is_open = not (claim.faulty or finding.symptom or claim.over_us) and finding.confidence != "certain"
+    edits = [same for same in touching if same[-1].kind in (FILE, PACKAGE) and same[-1].effect != CHANGED]
+    is_known = finding.confidence == "certain" or (finding.symptom and finding.confidence != OPEN_CAUSE)
+    is_open = not (claim.faulty or is_known or claim.over_us)
     if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
         return steps
     step = Phrase(

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 
 from ha_report.diagnosis.investigation.before import failure_before, job_before
+from ha_report.diagnosis.investigation.endings import EndedBy, service_end
+from ha_report.diagnosis.investigation.error_classes import class_row, classified, values_of
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
@@ -11,10 +13,12 @@ from ha_report.diagnosis.investigation.row_hypotheses import row_hypotheses
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_of_any_program, symptom_in_messages
+from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Aspect
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
+from ha_report.incident.model import has_name
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
@@ -42,14 +46,14 @@ def explain(
     of_rows = row_hypotheses(incident, trouble, found, nodes) if found else []
     confirmed = (each for each in of_rows[1:] if each.row)
     known = _as_sure_as_its_words(next(confirmed, of_rows[0]), found, of_rule) if found else None
+    known = _with_end(incident, trouble, known) if known and _restates(known) else known
     stated = known or of_rule
     reason = _reason(incident, trouble)
     leads = _new_leads(incident, trouble, known, of_rule)
     quoted = _worth_quoting(trouble, stated, leads)
-    own = [line for line in leads if line.origin <= Origin.AGENT and stated.status is not Status.SHOWN]
-    said = [line for line in (known.said if known and not _restates(known) else reason, *quoted, *own) if line]
+    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.status is not Status.SHOWN else quoted)
     faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
-    fault = _naming(faults[0], said) if faults and _explains_more(faults, stated) else None
+    fault = _naming(faults[0], said) if faults and faults[0].status is not Status.OPEN else None
     is_known = known is not None and not _restates(known)
     if fault and is_known and fault.only_locates and not fault.clause:
         fault = fault._replace(fix=())  # the row says what to do
@@ -132,8 +136,9 @@ def _reason(incident: Incident, trouble: Trouble) -> Statement | None:
 
 def _new_leads(incident: Incident, trouble: Trouble, known: Hypothesis | None, of_rule: Hypothesis) -> list[Statement]:
     """Return the best leads, without the message of the row and the lines on which the rule rests."""
-    row = known.row if known else None
+    row = known.row if known and known.row and not (known.row.error_class and known.row.restates) else None
     leads = (line for line in leads_of(incident, trouble) if not (row and row.regex and row.pattern.search(line.words)))
+    leads = (line for line in leads if _concerns(incident, trouble, line))
     return [line for line in leads if row or line.origin is Origin.AGENT or line.source not in of_rule.sources][
         :_MOST_LEADS
     ]
@@ -188,7 +193,10 @@ def _headline(
     ):
         return quoted[0]
     words = _general_words(found)
-    is_news = words and not is_general(words) and not is_mentioned(words, stated.clause)
+    is_told = (
+        found and found.symptom.error_class and any(value in stated.clause for value in values_of(words or "").values())
+    )
+    is_news = words and not is_told and not is_general(words) and not is_mentioned(words, stated.clause)
     return Statement(None, words, Level.NONE, Origin.PASTE) if words and is_news else None
 
 
@@ -219,11 +227,34 @@ def _is_close(trouble: Trouble, lead: Statement) -> bool:
     return lead.origin is not Origin.KERNEL or lead.weight is Weight.REASON
 
 
-def _explains_more(faults: Sequence[Hypothesis], stated: Hypothesis) -> bool:
-    """Say whether the closest fault explains more than a row or the rule; one that no message names must be the only one."""
-    if faults[0].status is not Status.OPEN:
+def _concerns(incident: Incident, trouble: Trouble, line: Statement) -> bool:
+    """Say whether a line is about a trouble.  In a bundle, that of another program must name something of the resource."""
+    if line.origin is not Origin.BYSTANDER or not (
+        trouble.failure and line.source and line.source.file in incident.gathered
+    ):
         return True
-    return len(faults) == 1 and stated.row is None and stated.status is not Status.SHOWN
+    values = (parameters_of(incident, trouble.resource or "") or {}).values()
+    things = (*trouble.speakers, *(value for value in values if "/" in value or "." in value))
+    return any(has_name(line.words, thing) or line.speaker in thing.split("/") for thing in things)
+
+
+def _to_account_for(stated: Hypothesis, reason: Statement | None, leads: Sequence[Statement]) -> list[Statement]:
+    """Return the lines by which a fault can be the cause.  Beside an error of a known class, no other class counts."""
+    first = stated.said if stated.row and not _restates(stated) else reason
+    lines = [line for line in (first, *leads[:1], *(line for line in leads if line.origin <= Origin.AGENT)) if line]
+    if first and first.origin is Origin.SERVICE and class_row(first.words):
+        errors = classified(first.words).errors
+        return [line for line in lines if classified(line.words).errors <= errors]
+    return lines
+
+
+def _with_end(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypothesis:
+    """Return the hypothesis of a row that only restates a failure, with how the service ended."""
+    end = service_end(incident, trouble)
+    if end is None or end.by is not EndedBy.ERROR:
+        return known
+    sources = (*known.sources, *filter(None, [end.source]))
+    return known._replace(clause=Phrase("it exited with status {status}", status=end.status), cause="", sources=sources)
 
 
 def _naming(fault: Hypothesis, lines: Sequence[Statement]) -> Hypothesis:

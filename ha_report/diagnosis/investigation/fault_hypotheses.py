@@ -5,13 +5,21 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 
 from ha_report.diagnosis.advice import Command, is_command
+from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
+from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.obstacles import (
+    firewall_faults,
+    lock_faults,
+    stopped_processes,
+    variable_faults,
+)
 from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
-from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
+from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
-from ha_report.diagnosis.investigation.faults.settings import old_values, only_edit, setting_faults
+from ha_report.diagnosis.investigation.faults.settings import old_values, setting_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.leads import leads_of
@@ -48,7 +56,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
     parameters = parameters_of(incident, trouble.resource or "") or {}
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
-    inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(Message.of, messages)), context)
+    inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classified, messages)), context)
     faults = _faults(inquiry)
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.bearing is Bearing.PROVED]
@@ -73,20 +81,25 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
 
 def _faults(inquiry: Inquiry) -> list[Fault]:
     if inquiry.trouble.lasts is False or not inquiry.incident.facts:
-        return closest(reported_faults(inquiry))
+        return closest((*reported_faults(inquiry), lowered_timeout(inquiry)))
     finders = (
         reported_faults,
         misspelt_parameters,
         changed_parameters,
         software_faults,
+        space_faults,
         path_faults,
         old_values,
         address_faults,
         connection_faults,
+        firewall_faults,
+        lock_faults,
+        variable_faults,
+        stopped_processes,
         setting_faults,
         unusual_settings,
     )  # the deepest cause first
-    return closest(chain.from_iterable(find(inquiry) for find in finders)) or closest([only_edit(inquiry)])
+    return closest((*chain.from_iterable(find(inquiry) for find in finders), lowered_timeout(inquiry)))
 
 
 @per_incident

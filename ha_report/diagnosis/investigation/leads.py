@@ -3,6 +3,8 @@
 What programs say later is mostly a consequence.  A lead proves nothing, so reports only quote it.
 """
 
+from ha_report.diagnosis.investigation.endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.diagnosis.investigation.error_classes import class_row
 from ha_report.diagnosis.investigation.statements import (
     Origin,
     Statement,
@@ -13,7 +15,7 @@ from ha_report.diagnosis.investigation.statements import (
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import Level, Weight, reports_success, shape_of
+from ha_report.incident.lines.message_form import Level, Weight, is_complaint, reports_success, shape_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.run_periods import before, good_periods
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
@@ -30,9 +32,12 @@ _LASTING, _BESIDE = 60 * SECOND, 10 * SECOND
 _AT_WORK = when_used(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
 )
-_TOLD_TO_END = when_used(
-    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
-    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
+_GOES_ON = when_used(
+    r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
+)
+_TIDYING_UP = when_used(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+_FAREWELL = when_used(
+    r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
 )
 _LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 
@@ -40,8 +45,10 @@ _LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 @per_incident
 def leads_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]:
     """Return the grave, specific and new lines of a trouble, each message once, the best lead first."""
-    lines = () if request_to_end(incident, trouble) else statements_of(incident, trouble)  # else it lived through all
-    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING:
+    lines = statements_of(incident, trouble)
+    if was_ended_from_outside(incident, trouble):
+        lines = tuple(line for line in lines if line.origin is Origin.KERNEL)
+    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(incident, trouble):
         lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
     if trouble.kind is TroubleKind.LOST_NODE:  # no ordinary program ends a machine
         lines = tuple(line for line in lines if line.origin is not Origin.BYSTANDER)
@@ -49,10 +56,63 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]:
     grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
     usual = _usual(incident, trouble) if any(line.origin is not Origin.AGENT for line in grave) else set()
     found: dict[str, Statement] = {}
+    survived |= _beside_the_point(incident, trouble, grave)
     for line in sorted(grave, key=lambda line: _rank(line, survived)):
         if shape_of(line.words) not in usual:
             found.setdefault(shape_of(line.words), line)
-    return tuple(found.values())
+    has_own = any(line.origin is Origin.SERVICE and line not in survived for line in found.values())
+    return *(() if has_own else _last_words(incident, trouble)), *found.values()
+
+
+def _beside_the_point(incident: Incident, trouble: Trouble, lines: list[Statement]) -> set[Statement]:
+    """Return the lines that yield to any other: the service ran on after them, or a program with a like name wrote them."""
+    end = service_end(incident, trouble)
+    own = [line for line in lines if line.origin is Origin.SERVICE and line.level < Level.FATAL]
+    early = (line for line in own if end and line.time_us < end.time_us - _LAST_LINES)
+    return {*early, *(line for line in own if _is_of_namesake(trouble, line) or _GOES_ON.search(line.words))}
+
+
+def _is_of_namesake(trouble: Trouble, line: Statement) -> bool:
+    """Say whether a program only has a name like that of the service, as "shop-backup" has beside "shop"."""
+    return "-" in line.speaker and line.speaker[0] not in "/(" and line.speaker.lower() not in trouble.speakers
+
+
+def _last_words(incident: Incident, trouble: Trouble) -> list[Statement]:
+    """Return the last new line of a service that exited with an error, whatever its wording and level."""
+    end = service_end(incident, trouble)
+    if end is None or end.by is not EndedBy.ERROR:
+        return []
+    own = (line for line in statements_of(incident, trouble) if line.origin is Origin.SERVICE)
+    last = [
+        line._replace(is_last_word=True)
+        for line in own
+        if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
+        if not (reports_success(line.words) or _FAREWELL.match(line.words) or _is_of_namesake(trouble, line))
+        if shape_of(line.words) not in _usual(incident, trouble)
+    ]
+    return ([line for line in last if is_complaint(line.words)] or last)[-1:]
+
+
+def deciding_line(incident: Incident, trouble: Trouble) -> Statement | None:
+    """Return the most specific new error of the service itself, unless it says that it carried on."""
+    line = next((line for line in leads_of(incident, trouble) if line.origin is Origin.SERVICE), None)
+    if line is None or _GOES_ON.search(line.words):
+        return None
+    return None if trouble.operation == "monitor" and _is_of_namesake(trouble, line) else line
+
+
+def only_finds_service_down(words: str) -> bool:
+    """Say whether a message is what any client hears from a service that is not up."""
+    return _NOT_YET.search(words) is not None
+
+
+def _specificity(line: Statement) -> int:
+    """Return 2 for a fatal line of the service that names its reason, 1 for another error that does, else 0."""
+    if line.origin is not Origin.SERVICE or _TIDYING_UP.search(line.words):
+        return 0
+    if class_row(line.words):
+        return 1 + (line.level is Level.FATAL)
+    return int(line.level >= Level.ERROR and clarity(line.words) >= Clarity.REASON) * (1 + (line.level is Level.FATAL))
 
 
 def _is_grave(line: Statement) -> bool:
@@ -76,8 +136,15 @@ def _survived(lines: tuple[Statement, ...]) -> set[Statement]:
 
 
 def _rank(line: Statement, survived: set[Statement]) -> tuple[int, ...]:
-    """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the earliest."""
-    return line.origin is Origin.BYSTANDER, line in survived, -line.weight, line.origin, line.time_us
+    """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the most specific."""
+    return (
+        line.origin is Origin.BYSTANDER,
+        line in survived,
+        -line.weight,
+        line.origin,
+        -_specificity(line),
+        line.time_us,
+    )
 
 
 @per_incident
@@ -147,14 +214,3 @@ def last_progress(incident: Incident, trouble: Trouble) -> Statement | None:
         and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
     ]
     return max(reversed(working), key=lambda line: line.time_us, default=None)
-
-
-def request_to_end(incident: Incident, trouble: Trouble) -> Statement | None:
-    """Return the line in which a service reports that it was told to end, before a monitor found it gone."""
-    if trouble.operation != "monitor" or trouble.time_us is None:
-        return None
-    own = (line for line in statements_of(incident, trouble) if line.origin is Origin.SERVICE)
-    # The cluster's own stop can be in the same second as the trouble.
-    return next(
-        (line for line in own if line.time_us + SECOND <= trouble.time_us and _TOLD_TO_END.search(line.words)), None
-    )

@@ -1,15 +1,17 @@
 """Makes hypotheses of a row and of the causes that it lists, and tests these: each is confirmed, ruled out, or open."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 
 from ha_report.diagnosis.advice.command_type import filled_in, real
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.investigation.error_classes import values_of
 from ha_report.diagnosis.investigation.faults.candidates import TESTS
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis, Status
-from ha_report.diagnosis.investigation.statements import statement_with
+from ha_report.diagnosis.investigation.statements import statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
@@ -17,8 +19,11 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.model import has_name
+from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.path_users import named, path_users
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
@@ -50,6 +55,7 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         *map(agent_message, trouble.reports[-_MOST_LINES:]),
         *trouble.reasons,
         *map(words_of, proof),
+        *_on_account(inquiry),
     ]
     results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
     checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
@@ -63,7 +69,7 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         statement_with(incident, trouble, found.message),
         parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
         sources=tuple(user.source for user in users),
-        fix=_remedy(inquiry, (*checks, *row.remedy)),
+        fix=_after_reboot(inquiry, row) or _remedy(inquiry, (*checks, *row.remedy)),
         verify=tuple(lines_of(incident, row.verify, inquiry.named)),
         row=row,
         key=(row.id, sentence(row.title, found.groups)),
@@ -156,7 +162,7 @@ def _of_candidate(
         cause=Phrase.joined([_worded(row, candidate.cause or row.cause, inquiry.named), result.fact]),
         said=statement_with(incident, inquiry.trouble, message) if message else of_row.said,
         sources=(*result.sources, *of_row.sources),
-        fix=_remedy(inquiry, candidate.fix or row.remedy),
+        fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
         key=(*of_row.key, candidate.say),
         also_on=tuple(waiting),
         time_helps=of_row.time_helps and candidate.time_helps,
@@ -166,7 +172,11 @@ def _of_candidate(
 def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
     """Return the values for the names in a row's texts."""
     row = found.symptom
-    names = {**(_of_resource(incident, trouble, nodes) if row.agents else {}), **found.groups, **trouble.named}
+    names = _of_resource(incident, trouble, nodes) if row.agents else {}
+    if row.error_class:  # a parameter with such a name can be about something else
+        names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
+        names |= values_of(clause_of(found.message))
+    names |= {**found.groups, **trouble.named}
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
     if users := _users(incident, trouble, row, names):
         names["users"] = Phrase(" by {processes}", processes=named(users))
@@ -220,26 +230,53 @@ def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
     """Return the steps that work in the cluster's last state: a service that is stopped cannot be asked."""
     incident, resource = inquiry.incident, inquiry.resource
     if any(map(_asks_service, steps)) and resource and inquiry.node in whereabouts(incident, resource).stopped:
-        steps = [*_without_questions(steps)]
+        steps = [*_without(steps, _asks_service)]
         steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
+    if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
+        steps = [*_without(steps, _reads_system_log)]
     return tuple(lines_of(incident, steps, inquiry.named))
 
 
-def _without_questions(steps: Sequence[Step]) -> Iterator[Step]:
-    """Yield the steps without those that ask the service; where a sentence leads to one, without all that it leads to."""
+def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
+    """Yield the steps without the useless commands; where a sentence leads to one, without all that it leads to."""
     sentences: list[Step] = []
     for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
         if are_sentences:
             sentences = [*run]
             continue
         commands = [*run]
-        if _asks_service(commands[0]):
+        if is_useless(commands[0]):
             yield from (step for step in sentences if not str(step).endswith(":"))
         else:
-            yield from (*sentences, *(step for step in commands if not _asks_service(step)))
+            yield from (*sentences, *(step for step in commands if not is_useless(step)))
         sentences = []
     yield from sentences
 
 
 def _asks_service(step: Step) -> bool:
     return isinstance(step, Run) and needs_service(step.name)
+
+
+def _reads_system_log(step: Step) -> bool:
+    return step == Run("system.unit_log") or (isinstance(step, Advice) and step.function == "kernel_log")
+
+
+def _on_account(inquiry: Inquiry) -> list[str]:
+    """Return what was said of the account in the message: a server logs more than it tells its client."""
+    account = inquiry.named.get("account")
+    lines = statements_of(inquiry.incident, inquiry.trouble) if account else ()
+    return [line.words for line in lines if account and has_name(line.words, account)]
+
+
+def _after_reboot(inquiry: Inquiry, row: Symptom) -> tuple[str, ...]:
+    """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
+    failed_us = inquiry.trouble.time_us
+    boots = boots_by_node(inquiry.incident).get(inquiry.node, ()) if row.in_use and failed_us else ()
+    if inquiry.trouble.operation != "stop" or not any(boot.time_us > (failed_us or 0) for boot in boots):
+        return ()
+    words = {"node": inquiry.node, "resource": inquiry.resource}
+    return (
+        Phrase(
+            "{node} has booted since. Make whatever used {resource} there a resource that is ordered after it.", **words
+        ),
+    )

@@ -2,7 +2,9 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.diagnosis.investigation.leads import unrelated_shapes
+from ha_report.diagnosis.investigation.endings import was_ended_from_outside
+from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.leads import deciding_line, only_finds_service_down, unrelated_shapes
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
 from ha_report.diagnosis.investigation.symptom_match import (
@@ -16,6 +18,7 @@ from ha_report.incident import troubles
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.lines.named_things import Error
 from ha_report.incident.lines.stamps import stamp_of
 from ha_report.incident.nodes.fence_devices import words_of_agent
 from ha_report.incident.operations.failure import Failure
@@ -45,6 +48,8 @@ def row_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     found = _best(_of_agent(trouble))
     if found is None or found.symptom.restates or trouble.timed_out:
         found = _best(filter(None, (_of_service(incident, trouble), found)), found)
+    elif _is_hearsay(found) and (own := _of_service(incident, trouble)) and _tells_more(own, found):
+        found = own
     if found.symptom.restates if found else _is_silent(incident, trouble):
         found = _of_paste(incident, trouble) or found
     return found if found is None or found.symptom.waits or found.of_service or not trouble.timed_out else None
@@ -94,10 +99,39 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     If its agent waited for it in vain, the service had refused to run: more time would not have helped.
     """
     lines = [line for line in statements_of(incident, trouble) if line.origin is Origin.SERVICE]
+    if was_ended_from_outside(incident, trouble):
+        lines = [line for line in lines if line.speaker == "systemd"]
     if _in_lines(incident, trouble, lines) is None:
         return None
     unrelated = unrelated_shapes(incident, trouble)
-    return _in_lines(incident, trouble, [line for line in lines if shape_of(line.words) not in unrelated])
+    lines = [line for line in lines if shape_of(line.words) not in unrelated]
+    found = _in_lines(incident, trouble, lines)
+    if found is None or found.symptom.breadth != OF_ALL:
+        return found
+    # Words that any program writes count only in the deciding line.
+    deciding = deciding_line(incident, trouble)
+    whole = (
+        [deciding._replace(text=deciding.words), deciding]
+        if deciding and shape_of(deciding.words) not in unrelated
+        else []
+    )
+    return _in_lines(incident, trouble, [*whole, *(line for line in lines if line.speaker == "systemd")])
+
+
+def _is_hearsay(found: FoundSymptom) -> bool:
+    """Say whether an agent only reports, as a client, that its service did not answer or let it in."""
+    is_down = found.proof != "certain" and only_finds_service_down(found.message)
+    return not found.symptom.is_of_site and (is_down or Error.LOGIN in classified(found.message).errors)
+
+
+def _tells_more(own: FoundSymptom, of_agent: FoundSymptom) -> bool:
+    """Say whether the service names a cause that its agent's message does not."""
+    if Error.LOGIN in classified(of_agent.message).errors:
+        variants = (each for each in own.symptom.candidates if each.words)
+        return own.symptom.error_class == Error.LOGIN.value and any(
+            each.pattern.search(own.message) for each in variants
+        )
+    return not own.symptom.restates and not only_finds_service_down(own.message)
 
 
 def _in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Statement]) -> FoundSymptom | None:

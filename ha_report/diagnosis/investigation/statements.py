@@ -6,6 +6,7 @@ from enum import IntEnum
 from itertools import groupby
 from typing import NamedTuple
 
+from ha_report.diagnosis.investigation.error_classes import class_row
 from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     lines_before,
@@ -80,6 +81,7 @@ class Statement(NamedTuple):
     time_us: int = 0
     text: str = ""  # the whole line
     hint: str = ""  # what the program added in a line of its own
+    is_last_word: bool = False  # the service wrote it right before it exited with an error
 
     @property
     def weight(self) -> Weight:
@@ -87,6 +89,15 @@ class Statement(NamedTuple):
         if self.origin is Origin.PASTE:
             clear = clarity(self.text)
             return Weight.REASON if clear >= Clarity.REASON else Weight(clear >= Clarity.EVENT)
+        if self.is_last_word:
+            return Weight.REASON
+        if (
+            self.origin is Origin.SERVICE
+            and self.level > Level.LOW
+            and not is_general(self.words)
+            and class_row(self.words)
+        ):
+            return Weight.REASON
         if self.origin is not Origin.AGENT and self.level is Level.NONE and not is_complaint(self.words):
             return Weight.NOTHING
         return weight_of(self.words, self.level)
@@ -97,6 +108,7 @@ def statements_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]
     """Return what was said in the period of a trouble; each source in its own order, and each line once."""
     own = [*_before_vague_error(incident, trouble), *_joined(trouble.reports)] if trouble.agent else []
     logged = statements_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+    logged = _before_result(trouble, logged)
     found: dict[Source | None, Statement] = {}
     for line in (
         *own,
@@ -319,3 +331,13 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
 def _names_of_failed(incident: Incident) -> frozenset[str]:
     agents = {failure.resource: failure.agent for failure in failures(incident)}
     return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))
+
+
+def _before_result(trouble: Trouble, lines: list[Statement]) -> list[Statement]:
+    """Return the lines without those that follow the result of a failed monitor in its log: they are of the recovery."""
+    if trouble.failure is None or trouble.operation != "monitor":
+        return lines
+    ends = dict(sorted(trouble.failure.first.sources))
+    return [
+        line for line in lines if not line.source or line.source.line <= ends.get(line.source.file, line.source.line)
+    ]

@@ -18,6 +18,10 @@ _PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|soc
 _OF_SYSTEM = when_used(
     r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
 )
+# What only runs the command that follows.
+_WRAPPERS = when_used(
+    r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
+)
 # Commands that only read, and shells, as sudo does not log what is typed into them.
 _READS = when_used(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
@@ -66,7 +70,7 @@ def _access(status: PathStatus) -> str:
 
 def _commands(facts: SystemFacts) -> Iterator[Change]:
     for entry in facts.sudo_commands:
-        path, blank, arguments = entry.command.partition(" ")
+        path, blank, arguments = _WRAPPERS.sub("", entry.command).partition(" ")
         program = path.rpartition("/")[2]
         command = f"{program}{blank}{arguments}"
         if entry.time_us is not None and not _READS.match(command):

@@ -10,8 +10,8 @@ from ha_report.incident.phrases import clean
 _LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
 _SEARCHED = 2048  # characters of a message
 # What programs put before a message: a date and a time in any order, then process, level and module.
-_STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
-_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
+_STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
+_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
 _NEXT_LINE = when_used(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
 _WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.nodes.node_network import Ip, ip_of
 
-_SEARCHED = 2048  # characters of a message
 _HIGHEST_PORT = 65535
 _IN_PATH = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
 _PATH = when_used(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_IN_PATH})*(?!{_IN_PATH}|\()")
@@ -16,7 +15,8 @@ _ADDRESS = when_used(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
 )
 _PORT = when_used(
-    r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost):(\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp|-(\d{4,5})[\"\]]"
+    r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost|::|tcp ):(\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp|-(\d{4,5})[\"\]]"
+    r"|\([\w.*:'\"]{1,45}, (\d{2,5})\)"
 )
 _WORD = when_used(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
 _LINE = when_used(
@@ -25,31 +25,31 @@ _LINE = when_used(
 _PROGRAM = when_used(
     r"(?i)\b(?:command|program|executable|binary):? ['\"]?([\w.+-]+)['\"]?\W*$|(?<![\w/.-])([\w.+-]+): (?:command )?not found"
 )
+_ACCOUNT = when_used(r"(?i)\b(?:for user |(?:user|role|account) (?=['\"]))['\"]?(\w[\w.-]*)")
+_HOST = when_used(
+    r"(?i)(?:\b(?:host(?: ?name)?|resolve|lookup|connect to|reach|upstream|address)[:=]? ?['\"]?|://)([a-z][\w-]*(?:\.[\w-]+)+)"
+)
 _LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 
 
 class Error(Enum):
-    """Kinds of errors that the facts of a node can confirm; the values find them, mostly by strerror(3) and gai_strerror(3)."""
+    """The classes of errors; the rows with that `error_class` have their words."""
 
-    MISSING = r"no such file|not found|(?:not|n't) exist|\bmissing\b|(?:not|n't|unable to) (?:find|locate)|ENOENT|not installed|open shared object"
-    DENIED = (
-        r"permission|not permitted|access denied|EACCES|(?:not|n't) (?:be )?(?:writ|read|execut|accessible)|un(?:writ|read)able|must be (?:writ|read)"
-        r"|\bownership|owned by|world access|errno[:= ]+13\b"
-    )
-    NO_SPACE = r"no space|is full|disk full|ENOSPC|out of (?:disk )?space|errno[:= ]+28\b"
-    READ_ONLY = r"read-?only file ?system|EROFS"
-    EXHAUSTED = r"too many open files|cannot allocate memory|resource temporarily unavailable|E[MN]FILE|ENOMEM"
-    IN_USE = r"already in use|address in use|EADDRINUSE"
-    NOT_LOCAL = r"cannot assign requested address|address not available|EADDRNOTAVAIL"
-    UNREACHABLE = r"network is unreachable|no route to host|E(?:NET|HOST)UNREACH"
-    NO_ANSWER = r"connection (?:refused|timed out)|(?:not|n't|unable to|failed to) connect"
-    UNRESOLVED = (
-        r"name or service not known|name resolution|(?:not|n't|unable to|failed to) (?:resolve|translate)|unknown host"
-        r"|host not found|no address associated|getaddrinfo|gethostbyname|no such host"
-    )
-
-
-_ERRORS = {error: when_used(error.value.lower()) for error in Error}  # for lower case: to ignore case is much slower
+    MISSING = "no-such-file"
+    DENIED = "permission-denied"
+    NO_SPACE = "no-space"
+    READ_ONLY = "read-only"
+    EXHAUSTED = "limit-reached"
+    IN_USE = "address-in-use"
+    NOT_LOCAL = "address-not-available"
+    NO_ANSWER = "no-connection"
+    UNRESOLVED = "name-not-resolved"
+    LOGIN = "login-rejected"
+    KEY = "key-rejected"
+    LIBRARY = "library-missing"
+    LOCKED = "lock-held"
+    UNSET = "setting-missing"
+    SYNTAX = "syntax-error"
 
 
 class Message(NamedTuple):
@@ -57,13 +57,6 @@ class Message(NamedTuple):
 
     words: str
     errors: frozenset[Error] = frozenset()
-
-    @classmethod
-    def of(cls, text: str) -> "Message":
-        """Return the message that a program wrote."""
-        words = text[:_SEARCHED].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
-        lower = words.lower()
-        return cls(words, frozenset(error for error, pattern in _ERRORS.items() if pattern.search(lower)))
 
     @property
     def paths(self) -> list[str]:
@@ -108,3 +101,13 @@ class Message(NamedTuple):
     def libraries(self) -> list[str]:
         """The shared libraries in it that have no path: the loader searches for these."""
         return list(dict.fromkeys(_LIBRARY.findall(self.words)))
+
+    @property
+    def accounts(self) -> list[str]:
+        """The accounts in it."""
+        return _ACCOUNT.findall(self.words)
+
+    @property
+    def hosts(self) -> list[str]:
+        """The qualified host names in it."""
+        return _HOST.findall(self.words)

@@ -21,6 +21,7 @@ from ha_report.incident.trouble import Period
 from ha_report.times import SECOND
 
 _MOST_AHEAD = 2000  # places around which lines are read ahead
+_LOOKED_BACK = 3000  # lines
 _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
 _MIXED_FORMATS = ("syslog", "journal")
@@ -147,3 +148,19 @@ def _read_ahead(incident: Incident) -> None:
 def words_of(line: Evidence) -> str:
     """Return a log line without its header."""
     return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_SHOWN]
+
+
+def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple[int, Evidence]]:
+    """Return the last lines of the mixed logs of `node` up to a time, in order, each with its time in whole seconds."""
+    found = []
+    for event in _events_near(incident, node, end_us):
+        stretch = max(event.line - _LOOKED_BACK, 1), event.line
+        text = _text_at(incident, Source(event.file, event.line))
+        known, own = clock_of(text), (event.time_us or 0) // SECOND
+        if known is None or (stretch[0] > 1 and incident.quotes.only_from_the_beginning(event.file, [stretch])):
+            continue
+        for line in incident.quotes.stretch(event.file, *stretch):
+            written = clock_of(line.text)
+            if written is not None and not are_days_apart(text, line.text):
+                found.append(((own - (known - written) % DAY_S) * SECOND, line))
+    return sorted(each for each in found if end_us - DAY_S // 2 * SECOND < each[0] <= end_us)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import clause_of
+from ha_report.incident.lines.message_form import clause_of, is_complaint, is_general
 
 _SEARCHED = 2048  # characters of a line
 _MOST_JOINED = 6  # lines of prose
@@ -63,6 +63,8 @@ def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, 
         return before is head or _INDENTED.match(before[0]) is not None
     if _TRACEBACK in message:
         return False
+    if before is head and _is_cut(head[1], message):
+        return True
     if is_frame(message) or _ADDITION.search(message[:_SEARCHED]) or message.lstrip().startswith("Caused by: "):
         return True
     if (found := _EXCEPTION.match(message[:_SEARCHED])) and found["of_ruby"]:
@@ -90,7 +92,7 @@ def _read(places: range, messages: Sequence[str]) -> Whole:
         elif hint and not addition:
             hint += f" {message.strip()}"
         else:
-            words += f": {addition['words']}" if addition else f" {message.strip()}"
+            words += f": {addition['words']}" if addition else _continuation(words, message)
     return Whole(places, places[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
 
 
@@ -100,3 +102,15 @@ def advice_in(message: str) -> str | None:
         if (found := _ADVICE.search(sentence)) and not _ONLY_POINTS.search(sentence):
             return sentence[found.start() + 1 if found[0][0] in ":;" else 0 :].strip(" .")
     return None
+
+
+def _is_cut(first: str, second: str) -> bool:
+    """Say whether one error stands in two lines: the first names the thing, and the second says what is wrong with it."""
+    return is_complaint(first[:_SEARCHED]) and (first.endswith(":") or is_general(clause_of(second)))
+
+
+def _continuation(words: str, message: str) -> str:
+    rest = clause_of(message)
+    if words.endswith(":"):
+        return f" {rest}"
+    return f": {rest}" if is_general(rest) else f" {message.strip()}"

@@ -19,7 +19,9 @@ from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, networ
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
+_LISTENS = when_used(r"(?i)listen|bind|port\b")
 _OF_CLIENT = when_used(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
+_UNREACHABLE = when_used(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
 _DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
 
 
@@ -33,8 +35,8 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         return
     for bearing, text in inquiry.texts(Error.NOT_LOCAL):
         yield from (_not_local(inquiry, network, ip) for ip in text.addresses if bearing is Bearing.PROVED)
-    is_unreachable = inquiry.reports(Error.UNREACHABLE)
-    for bearing, text in inquiry.texts(Error.UNREACHABLE, Error.NO_ANSWER):
+    is_unreachable = any(_UNREACHABLE.search(message.words) for message in inquiry.messages)
+    for bearing, text in inquiry.texts(Error.NO_ANSWER):
         for ip in _destinations(inquiry, text):
             yield _no_route(inquiry, network, ip, Bearing.PROVED if is_unreachable else max(bearing, Bearing.NAMED))
 
@@ -49,7 +51,8 @@ def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
     }
     if not named and inquiry.reports(Error.IN_USE):
         own = (value for name, value in inquiry.parameters.items() if name.endswith("port") and value.isdecimal())
-        others = (port for text in inquiry.context for port in text.ports)
+        settings = (Message(line.text) for line in service_lines(inquiry) if _LISTENS.match(line.text))
+        others = (port for text in (*inquiry.context, *settings) for port in text.ports)
         named = dict.fromkeys((*map(int, own), *others), Bearing.NAMED)
     return (_port_taken(inquiry, port, bearing) for port, bearing in named.items())
 

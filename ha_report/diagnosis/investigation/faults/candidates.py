@@ -181,6 +181,7 @@ TESTS = {
     "unit_missing": NamedTest(claims.unit_missing),
     "port_taken": NamedTest(claims.port_taken),
     "program_missing": NamedTest(claims.program_missing),
+    "parameter_unset": NamedTest(claims.parameter_unset),
     "no_space": NamedTest(claims.no_space),
     "no_memory": NamedTest(claims.no_memory),
     "no_huge_pages": NamedTest(claims.no_huge_pages, ("setting", "file")),

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.settings import service_lines
 from ha_report.diagnosis.investigation.statements import statements_of
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.configuration_lookups import machine_facts, resource_of
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_lookups import (
     account_of,
@@ -159,3 +159,13 @@ def _present(inquiry: Inquiry, name: str, source: Source) -> TestResult:
         "{node} had {name} when the files were gathered: it may have been added since.", node=inquiry.node, name=name
     )
     return TestResult(holds=False, fact=fact, sources=(source,), is_sure=False)
+
+
+def parameter_unset(inquiry: Inquiry) -> TestResult:
+    """Test whether the resource lacks the parameter that is the subject."""
+    incident, name = inquiry.incident, inquiry.subject or ""
+    resource = resource_of(incident, inquiry.resource)
+    if not _has_facts(inquiry) or resource is None or not resource.parameters.get(name):
+        return _UNKNOWN
+    fact = Phrase("The configuration does set {name}: it may have been added since.", name=name)
+    return TestResult(False, fact, (resource.parameter_sources.get(name, resource.source),), is_sure=False)

@@ -2,23 +2,30 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import delete_parameter, set_parameter
+from ha_report.diagnosis.advice import delete_parameter, set_parameter, set_timeout
+from ha_report.diagnosis.investigation.before import onset_of
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.leads import has_given_up
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.run_periods import last_good_stay, timeout_ms_in
 from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble
 from ha_report.incident.typing_errors import similar_names
 from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
 
+_DEFAULT_TIMEOUT = "op_defaults timeout"
 _OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 _SECRET = when_used(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
 
@@ -72,7 +79,7 @@ def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
 def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.resource
-    failed_us = inquiry.trouble.time_us
+    failed_us = inquiry.trouble.time_us and onset_of(incident, resource, inquiry.trouble.time_us)
     stay = last_good_stay(incident, resource, None, None)
     if stay is None or failed_us is None:
         return
@@ -82,6 +89,8 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
         if not is_current or not stay.begin_us < (change.since_us or change.time_us) <= failed_us:
             continue
         is_named = any(change.after and change.after in message.words for message in inquiry.messages)
+        if not is_named and inquiry.reports(Error.NO_SPACE, Error.READ_ONLY, Error.LIBRARY, Error.LOCKED):
+            continue
         title = Phrase("its parameter {name} was changed", name=name)
         if change.after and not _SECRET.search(name):
             title = Phrase("its parameter {name} was changed to {value}", name=name, value=change.after)
@@ -103,3 +112,49 @@ def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
     return Phrase("Set {name} back to its earlier value:", name=name), *set_parameter(
         incident, change.subject, name, "VALUE"
     )
+
+
+def lowered_timeout(inquiry: Inquiry) -> Fault | None:
+    """Return the timeout that was lowered before the operation ran into it, unless the operation used to be faster still."""
+    incident, trouble = inquiry.incident, inquiry.trouble
+    change = _last_change_of_timeout(inquiry) if trouble.timed_out else None
+    if change is None or trouble.failure is None or has_given_up(incident, trouble):
+        return None
+    old_ms, new_ms, took_ms = (
+        _timeout_ms(change, change.before),
+        _timeout_ms(change, change.after),
+        _took_ms(inquiry, trouble.failure),
+    )
+    if not 0 < new_ms < old_ms or (took_ms is not None and took_ms < new_ms):
+        return None
+    words = {"operation": trouble.operation, "old": f"{old_ms / 1000:g}", "new": f"{new_ms / 1000:g}"}
+    title = Phrase("its {operation} timeout was lowered from {old} s to {new} s", **words)
+    took = Phrase("Its last good {operation} took {seconds} s.", seconds=f"{(took_ms or 0) / 1000:.1f}", **words)
+    parts = (inquiry.fact(took, *change.sources[:1]),) if took_ms else ()
+    interval_s = (trouble.failure.first.interval_ms or 0) // 1000
+    fix = tuple(set_timeout(incident, inquiry.resource, trouble.failure.operation, interval_s, old_ms // 1000))
+    return Fault(Bearing.PROVED if took_ms else Bearing.NAMED, "timeout", title, parts, fix)
+
+
+def _last_change_of_timeout(inquiry: Inquiry) -> Change | None:
+    onset_us = onset_of(inquiry.incident, inquiry.resource, inquiry.trouble.time_us or 0)
+    resource, operation = resource_of(inquiry.incident, inquiry.resource), inquiry.trouble.operation
+    has_own = resource is None or any(each.name == operation and each.timeout_ms for each in resource.operations)
+    for change in reversed(changes_of(inquiry.incident)):
+        is_own = change.subject == inquiry.resource and (change.name or "").split()[:2] == ["op", operation]
+        if change.time_us <= onset_us and (is_own or (change.name == _DEFAULT_TIMEOUT and not has_own)):
+            return change
+    return None
+
+
+def _timeout_ms(change: Change, value: str | None) -> int:
+    return timeout_ms_in(f"timeout={value}" if change.name == _DEFAULT_TIMEOUT else value or "") or 0
+
+
+def _took_ms(inquiry: Inquiry, failure: Failure) -> int | None:
+    """Return how long the operation took when it last succeeded."""
+    for event in reversed(between(results_of(inquiry.incident, inquiry.resource), 0, failure.time_us or 0)):
+        if event.operation == failure.operation and event.rc == OcfRc.OK and event.time_us:
+            begin_us = begin_of_run(inquiry.incident, failure.first._replace(node=event.node), event.time_us)
+            return None if begin_us is None else (event.time_us - begin_us) // 1000
+    return None

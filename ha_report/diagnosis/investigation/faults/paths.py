@@ -5,6 +5,7 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
+from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.rights import (
     closed_to_service,
@@ -15,6 +16,7 @@ from ha_report.diagnosis.investigation.faults.rights import (
 from ha_report.diagnosis.investigation.faults.settings import SHARED_FOLDERS, service_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration import FileSystem
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
@@ -55,22 +57,17 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         (missing_path, (Error.MISSING,)),
         (wrong_rights, (Error.DENIED,)),
         (not_executable, (Error.MISSING,)),
-        (full_disk, (Error.NO_SPACE,)),
         (_read_only, (Error.READ_ONLY,)),
-        (other_content, ()),
+        (other_content, OF_CONTENT),
     ):
         named = {
             path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
         }
         named = dict.fromkeys(_paths_of_service(inquiry), Bearing.NEARBY) | named
         is_named = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
-        if inquiry.reports(*errors) and not is_named:
+        if inquiry.reports(*errors) and not is_named and find is not other_content:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
-            compared = (
-                path
-                for path in named
-                if find is full_disk or path_on_peer(inquiry, path) or path in inquiry.parameters.values()
-            )
+            compared = (path for path in named if path_on_peer(inquiry, path) or path in inquiry.parameters.values())
             named |= dict.fromkeys(compared, Bearing.NAMED)
         for path, bearing in named.items():
             if not is_below(path, *_OF_KERNEL):
@@ -233,7 +230,7 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
     )
-    return fault if bearing is Bearing.NEARBY else fault._replace(bearing=bearing, fix=(*fault.fix, *replace))
+    return fault if bearing is Bearing.NEARBY else fault._replace(bearing=Bearing.NAMED, fix=(*fault.fix, *replace))
 
 
 def unlike_file(inquiry: Inquiry, peer: str, own: PathStatus, good: PathStatus) -> Fault:
@@ -251,9 +248,12 @@ def full_disk(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     mount = mount_of(inquiry.incident, inquiry.node, path)
     if disk is None or (mount and "ro" in mount.options):  # images are always full
         return None
+    return lack_of_space(inquiry, disk, bearing)
+
+
+def lack_of_space(inquiry: Inquiry, disk: FileSystem, bearing: Bearing) -> Fault:
+    """Return that a file system has no space or no inodes left."""
     words = {"mount": disk.mount, "node": inquiry.node}
-    if inquiry.reports(Error.NO_SPACE):
-        bearing = Bearing.PROVED
     if disk.of_inodes:
         title = Phrase("the file system {mount} has no inodes left", **words)
         fact = Phrase("df shows that {mount} has no inodes left on {node}.", **words)
@@ -284,13 +284,13 @@ def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
 
 def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
     """Return the step for an error of which the facts show no more; `files` are those of the service's configuration."""
-    message = Message.of(error)
-    words = {"node": node, "words": message.words}
+    message = classified(error)
+    words = {"node": node}
     paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
     if len(paths) == 1 and message.errors == {Error.MISSING}:
         return Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node)
     if paths and Error.EXHAUSTED not in message.errors:
-        return Phrase('On {node}, correct {paths}. The error is "{words}".', paths=listed(paths), **words)
+        return Phrase("On {node}, correct what the message reports about {paths}.", paths=listed(paths), **words)
     if files:
-        return Phrase('On {node}, look in {paths} for the setting behind "{words}".', paths=listed(files), **words)
-    return Phrase('On {node}, correct the setting or file behind "{words}".', **words)
+        return Phrase("On {node}, look in {paths} for the setting behind the message.", paths=listed(files), **words)
+    return Phrase("On {node}, correct the setting or file behind the message.", **words)

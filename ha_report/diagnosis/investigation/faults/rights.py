@@ -33,6 +33,9 @@ OF_ACCOUNT = when_used(
     r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
 )
 _RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
+_SHARED = when_used(
+    r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
+)
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
 ANYBODY_RUNS = 0o111
 
@@ -44,6 +47,8 @@ def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     for status in () if has_other_uid else [closed[0]] if closed else reversed(way):
         if fault := _unlike_peer(inquiry, status, bearing):
             return fault
+    if closed and _SHARED.fullmatch(closed[0].path) and bearing is not Bearing.PROVED:
+        return None
     return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
 
 
@@ -91,7 +96,8 @@ def _nobody_runs(status: PathStatus) -> bool:
 def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the first part of a path that the account of the service may not use."""
     closed = _first_closed(inquiry, path)
-    return _closed(inquiry, service_account(inquiry), *closed, Bearing.NAMED) if closed else None
+    bearing = Bearing.NAMED if inquiry.reports(Error.DENIED) else Bearing.NEARBY
+    return _closed(inquiry, service_account(inquiry), *closed, bearing) if closed else None
 
 
 def foreign_entries(inquiry: Inquiry) -> Fault | None:
@@ -237,5 +243,12 @@ def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
 
 
 def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part: Part, fix: tuple[str, ...]) -> Fault:
+    if _SHARED.fullmatch(own.path):
+        step = Phrase(
+            "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
+            path=own.path,
+            node=inquiry.node,
+        )
+        fix = (step,)
     verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
     return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")

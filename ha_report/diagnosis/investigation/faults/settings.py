@@ -4,6 +4,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
+from ha_report.diagnosis.investigation.error_classes import OF_NETWORK, subjects_of
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.listing import changes_of
@@ -12,12 +13,11 @@ from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.finding import Part
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.stays import stays_of
-from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.operations.failures import failures, failures_of_resource
-from ha_report.incident.operations.run_periods import last_good_start, last_good_stay
+from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import clock, shortened
 from ha_report.incident.service_names import is_one_of
 from ha_report.incident.system_facts import ConfigLine
@@ -65,6 +65,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
         or path in named
         or any(is_one_of(part, inquiry.service_names) for part in path.split("/"))
     }
+    own -= _of_other_instances(inquiry, own) - named
     return [line for path, file in files.items() if path in own or (is_alone and not own) for line in file.lines]
 
 
@@ -137,10 +138,7 @@ def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
                 else Phrase("{path} differs from that of {peer}", path=path, peer=peer)
             )
             fix = tuple(_as_on_peer(inquiry, peer, each) for each in told)
-            is_silent = not inquiry.messages and len(found) == 1
-            yield Fault(
-                Bearing.NAMED if named or is_silent else Bearing.NEARBY, path, title, parts, fix, only_locates=not named
-            )
+            yield Fault(Bearing.NAMED if named else Bearing.NEARBY, path, title, parts, fix, only_locates=not named)
 
 
 def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
@@ -255,41 +253,13 @@ def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
             yield inquiry.fact(sentence, status.source)
 
 
-def only_edit(inquiry: Inquiry) -> Fault | None:
-    """Return the one configuration file that was written since the last good start, if no message gives a reason."""
-    trouble = inquiry.trouble
-    worked_us = last_good_start(inquiry.incident, inquiry.resource, None, trouble.time_us)
-    has_reason = any(clarity(message.words) >= Clarity.EVENT for message in inquiry.messages)
-    if trouble.operation != "start" or trouble.timed_out or has_reason or not worked_us:
-        return None
-    lines = service_lines(inquiry)
-    statuses = filter(None, (status_of(inquiry.incident, inquiry.node, path) for path in {line.path for line in lines}))
-    edited = [status for status in statuses if (status.modified_us or 0) > worked_us]
-    if len(edited) != 1 or (edited[0].modified_us or 0) > (trouble.time_us or 0):
-        return None
-    path = edited[0].path
-    fact = Phrase("No message gives a reason. No other gathered file of its configuration has been written since.")
-    own = [line for line in lines if line.path == path]
-    quoted = (part for line in own for part in where_set(inquiry, line) if len(own) <= _MOST_LINES)
-    step = Phrase(
-        "Check the change to {path} on {node}. If {resource} works with the earlier version, that change is the cause.",
-        path=path,
-        node=inquiry.node,
-        resource=inquiry.resource,
-    )
-    title = Phrase("it has not started since {path} was edited", path=path)
-    return Fault(
-        Bearing.NAMED, path, title, (inquiry.fact(fact, edited[0].source), *quoted), (step,), only_locates=True
-    )
-
-
 def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
     """Return the few lines that have what a message complains of."""
     named = [
         line
         for line in lines
         if any(
-            word != line.path and _names(message, word)
+            word != line.path and _is_complained_of(message, word)
             for message in inquiry.messages
             for word in _WORD.findall(line.text)
         )
@@ -306,3 +276,17 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
     )
     parts = tuple(part for line in named for part in where_set(inquiry, line))
     return Fault(Bearing.NAMED, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+
+
+def _is_complained_of(message: Message, word: str) -> bool:
+    """Say whether a word is what an error is about; if its class does not tell that, any distinctive word can be."""
+    return word in subjects_of(message) if message.errors & {*OF_NETWORK, Error.LOGIN} else _names(message, word)
+
+
+def _of_other_instances(inquiry: Inquiry, paths: set[str]) -> set[str]:
+    """Return the files of the same software that belong to another instance than the resource runs."""
+    given = [value for value in inquiry.parameters.values() if value.startswith("/")]
+    instance = (inquiry.trouble.agent_type or "").partition("@")[2].removesuffix(".service")
+    own = {path for path in paths if is_below(path, *given) or (instance and instance.replace("-", "/") in path)}
+    names = set(map(posixpath.basename, own))
+    return {path for path in paths - own if posixpath.basename(path) in names}

@@ -14,7 +14,8 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.explained_finding import quotation
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.investigation.leads import leads_of, request_to_end
+from ha_report.diagnosis.investigation.endings import request_to_end
+from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles

@@ -8,13 +8,14 @@ import posixpath
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
+from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content, path_on_peer
 from ha_report.diagnosis.investigation.faults.rights import closed_program, wrong_rights
 from ha_report.diagnosis.investigation.faults.software import create_group, masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, JournalLine, UnitInquiry
-from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
@@ -226,7 +227,7 @@ def _paths(setting: UnitSetting) -> list[str]:
 
 
 def _of_path(case: UnitInquiry, setting: UnitSetting, path: str, error: str) -> Fault | None:
-    errors = Message.of(error).errors
+    errors = classified(error).errors
     if fault := _missing(case, setting, path):
         return fault
     if fault := hidden_path(case, path, Bearing.PROVED) if errors & {Error.MISSING, Error.DENIED} else None:
@@ -253,7 +254,7 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
             node=case.node,
         )
         fix = check, system.PATH_PARTS.given(path=path)
-    elif Error.MISSING in Message.of(error).errors and (paths := _paths(setting)):
+    elif Error.MISSING in classified(error).errors and (paths := _paths(setting)):
         if all(status_of(case.inquiry.incident, case.node, path) for path in paths):
             return None  # it has been created since
         step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=case.node)
@@ -307,7 +308,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
             return fault
     if program is None or not program.startswith("/"):
         return None
-    command, inquiry, errors = commands[0][0] if commands else None, case.inquiry, Message.of(error).errors
+    command, inquiry, errors = commands[0][0] if commands else None, case.inquiry, classified(error).errors
     if fault := hidden_path(case, program, Bearing.PROVED):
         return fault
     if Error.DENIED in errors:

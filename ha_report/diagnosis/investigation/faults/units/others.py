@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, closest
 from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
@@ -19,7 +20,6 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
 )
 from ha_report.incident.finding import Part
 from ha_report.incident.lines.message_form import clause_of, is_complaint
-from ha_report.incident.lines.named_things import Message
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_on
 from ha_report.incident.phrases import clock, some
@@ -72,7 +72,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
         fix = (correction(case.node, text),)
-        deeper = closest(path_faults(case.inquiry._replace(messages=(Message.of(text),), context=())))
+        deeper = closest(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
         if deeper and deeper[0].bearing is Bearing.PROVED and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
     if setting and case.differs(setting.name):
@@ -93,7 +93,7 @@ def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
         for line in reversed(recent)
         if not line.is_of_systemd or (unit in line.words and "Failed at step" in line.words)
     )
-    return next((line for line in own if is_complaint(line.words) or Message.of(line.words).errors), None)
+    return next((line for line in own if is_complaint(line.words) or classified(line.words).errors), None)
 
 
 def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:

@@ -71,21 +71,19 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
 
 
 def signalled(case: UnitInquiry) -> Fault | None:
-    """Return the signal that ended the service, unless it gave a reason, or a job or a command came just before."""
+    """Return the signal that ended the service, unless it gave a reason, or the same job came before each time."""
     incident, trouble = case.inquiry.incident, case.inquiry.trouble
     said = case.said(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
     if said is None or case.messages or trouble.period is None or trouble.timed_out or case.said(r"^Stopping "):
         return None
-    if job_before(incident, trouble) or first_match(r"COMMAND=", case.journal):
+    if (job := job_before(incident, trouble)) and job.clause:
         return None
     if said[0][1] == "dumped" or said[0][2] in _CRASHES:
         title = Phrase("its main process crashed with SIG{signal}", signal=said[0][2])
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=case.unit.name)
         return case.fault(Bearing.NAMED, title, None, (step, system.CORE_FILES))
     title = Phrase("its main process was killed with SIG{signal}", signal=said[0][2])
-    why = case.inquiry.fact(
-        Phrase("systemd was not stopping it. These files do not show who sent the signal."), said[1].source
-    )
+    why = case.inquiry.fact(Phrase("systemd was not stopping it."), said[1].source)
     return case.fault(Bearing.NAMED, title, None, case.read_log(), [why])
 
 

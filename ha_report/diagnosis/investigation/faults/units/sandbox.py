@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
+from ha_report.diagnosis.investigation.error_classes import words_of_class
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, is_on
 from ha_report.incident.finding import Aspect, Part
@@ -57,7 +58,7 @@ _CAUSES = (
     (r"\bmlock|lock (?:\w+ )?memory", "LimitMEMLOCK", False),
     (r"allocate|out of memory|MemoryError|bad_alloc|failed to map|ENOMEM|reserve enough", "LimitAS LimitDATA", False),
     (
-        f"{Error.UNREACHABLE.value}|{Error.NOT_LOCAL.value}|{Error.NO_ANSWER.value}|{Error.UNRESOLVED.value}|timed out",
+        f"connection refused|assign requested address|address not available|service not known|{words_of_class(Error.NO_ANSWER)}|{words_of_class(Error.UNRESOLVED)}|timed out",
         "PrivateNetwork NetworkNamespacePath IPAddressDeny RestrictNetworkInterfaces RestrictAddressFamilies",
         False,
     ),
@@ -66,8 +67,8 @@ _CAUSES = (
 )  # fmt: skip
 _WITHOUT_PATH = (
     (r"read-?only|unable to open database", " ".join(_READ_ONLY)),
-    (Error.DENIED.value, f"{' '.join(_ACCOUNT)} {_PRIVILEGES} {_PATHS}"),
-    (Error.MISSING.value, f"WorkingDirectory {_PATHS}"),
+    (words_of_class(Error.DENIED), f"{' '.join(_ACCOUNT)} {_PRIVILEGES} {_PATHS}"),
+    (words_of_class(Error.MISSING), f"WorkingDirectory {_PATHS}"),
 )
 _LOWEST_FREE_PORT = 1024
 _BIND = "CAP_NET_BIND_SERVICE"

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.statements import Origin
@@ -79,7 +81,7 @@ class UnitInquiry(NamedTuple):
     def messages(self) -> tuple[Message, ...]:
         """What the service itself complained of."""
         leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
-        own = (Message.of(line.words) for line in leads if line.origin is Origin.SERVICE)
+        own = (classified(line.words) for line in leads if line.origin is Origin.SERVICE)
         found = dict.fromkeys((*self.inquiry.messages, *own))
         return tuple(each for each in found if not each.words.startswith(self.unit.name) and " " in each.words)
 
@@ -190,7 +192,9 @@ class UnitInquiry(NamedTuple):
         return other.value if other else neutral
 
     def read_log(self, unit: str | None = None) -> tuple[str, ...]:
-        """Return the step that shows the journal of a unit."""
+        """Return the step that shows the journal of a unit, unless the files have it."""
+        if has_log(self.inquiry.incident, self.node, self.inquiry.trouble.time_us, *SYSTEM_LOGS):
+            return ()
         name = unit or self.unit.name
         step = Phrase("Read the journal of {unit} on {node}:", unit=name, node=self.node)
         return step, system.UNIT_LOG.given(unit=name)

@@ -1,0 +1,122 @@
+"""What people, jobs and configuration tools did on a node before a failure, from its changes and its system log."""
+
+import posixpath
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import COMMAND, FILE, PACKAGE, Change
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.configuration_lookups import configured_resources
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.gathered_sections import gathered_sections
+from ha_report.incident.lines.message_form import clause_of
+from ha_report.incident.lines.system_log import lines_up_to
+from ha_report.incident.model import Evidence, Source
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_MESSAGE = when_used(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
+_BEGUN = when_used(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
+_DONE = when_used(r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |: Deactivated|: Succeeded|: Failed with)")
+_CRON = when_used(r"\(\S+\) CMD \((.+)\)")
+_SCRIPT = when_used(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
+_ROUTINE = when_used(
+    r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
+)
+_TOOL = when_used(
+    r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
+)
+_NO_EDIT = when_used(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
+
+
+@dataclass(eq=False)
+class Activity:
+    """A change, a run of a job, or a step of a configuration tool."""
+
+    name: str  # of the program, unit, package or file
+    clause: str  # "logrotate.service ran"
+    begin_us: int
+    texts: list[tuple[str, Source]] = field(default_factory=list)  # what it is, what it runs, and what it logged
+    end_us: int | None = None  # None: no line shows it
+    change: Change | None = None
+    is_job: bool = False  # systemd waits for its end, so without one it was still running
+
+
+@per_incident
+def activities_before(incident: Incident, node: str, end_us: int) -> list[Activity]:
+    """Return what was done on a node up to a time, in order."""
+    changes = (each for each in changes_of(incident) if each.node == node and each.time_us <= end_us)
+    edits = (
+        each for each in changes if each.kind in (COMMAND, FILE, PACKAGE) and not _NO_EDIT.match(each.command or "")
+    )
+    found = [*map(_of_change, edits), *_logged(incident, node, end_us)]
+    scripts = gathered_sections(incident, node, "culprits.txt")
+    for each in found:
+        each.texts += [(line.text, Source(line.file, line.line)) for line in scripts.get(f"job {each.name}", ())]
+    return sorted(found, key=lambda each: each.begin_us)
+
+
+def _of_change(change: Change) -> Activity:
+    name = posixpath.basename(change.subject)
+    if change.kind == PACKAGE:
+        clause = Phrase("the package {package} was changed", package=name)
+    elif change.kind == FILE:
+        clause = (
+            Phrase("{user} changed {name}", user=change.user, name=name)
+            if change.user
+            else Phrase("{name} was changed", name=name)
+        )
+    else:
+        clause = Phrase("{user} ran {name}", user=change.user, name=name)
+    text = change.command if change.kind == COMMAND else change.subject
+    return Activity(
+        name, clause, change.time_us, [(text or "", source) for source in change.sources[:1]], change=change
+    )
+
+
+def _logged(incident: Incident, node: str, end_us: int) -> Iterator[Activity]:
+    """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
+    managed = {unit_name(resource.agent) for resource in configured_resources(incident)}
+    latest: dict[str, Activity] = {}  # by the name under which it logs
+    for time_us, line in lines_up_to(incident, node, end_us):
+        if (said := _MESSAGE.search(line.text)) is None or _ROUTINE.match(said["program"]):
+            continue
+        program, words = said["program"], said["words"]
+        done = _DONE.match(words) if program == "systemd" else None
+        if done and (job := latest.get(_stem(done["unit"]))) and job.end_us is None:
+            job.end_us = time_us
+        elif begun := _begun(program, words, time_us, line):
+            if (
+                begun.name not in managed
+                and not _ROUTINE.match(begun.name)
+                and incident.fields_of(line.text).node in (None, node)
+            ):
+                latest[_stem(begun.name)] = begun
+                yield begun
+        elif (writer := latest.get(_stem(program))) and time_us <= (writer.end_us or time_us) + SECOND:
+            writer.texts.append((clause_of(words), Source(line.file, line.line)))
+
+
+def _stem(name: str) -> str:
+    return name.partition("@")[0].partition(".")[0]
+
+
+def _begun(program: str, words: str, time_us: int, line: Evidence) -> Activity | None:
+    """Return the activity that begins with a line."""
+    texts = [(words, Source(line.file, line.line))]
+    if program == "systemd" and (unit := _BEGUN.match(words)):
+        name = unit["unit"]
+        clause = (
+            Phrase("{name} was stopped", name=name)
+            if unit["verb"] == "Stopping"
+            else Phrase("{name} started", name=name)
+        )
+        return Activity(name, clause, time_us, texts, is_job=unit["verb"] == "Starting")
+    if command := _CRON.match(words):
+        name = posixpath.basename([*_SCRIPT.findall(command[1]), *command[1].split(), program][0])
+        return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)
+    if tool := _TOOL.match(program) or (words.startswith("ansible-") and _TOOL.match(words)):
+        return Activity(tool[0], Phrase("{name} ran", name=tool[0]), time_us, texts, time_us)
+    return None

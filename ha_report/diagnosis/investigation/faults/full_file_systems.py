@@ -1,0 +1,97 @@
+"""The look-up for "no space": which file system is full, what fills it, and what kept the service from emptying it."""
+
+import posixpath
+from collections.abc import Iterator
+
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.paths import lack_of_space
+from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_in
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import FileSystem
+from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.lines.gathered_sections import gathered_sections
+from ha_report.incident.lines.named_things import Error
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_lookups import mount_of
+from ha_report.incident.nodes.node_paths import is_below
+from ha_report.incident.trouble import Period
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
+_FILLING = 3600 * SECOND
+_FILE = when_used(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
+_USAGE = when_used(r"(\d{1,15})\t(/.*)")
+_FAILED_TASK = when_used(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
+
+
+def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the full file systems of the paths in the messages, or else of those that the resource uses."""
+    machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
+    disks = [disk for facts in machines for disk in facts.file_systems]
+    least = _NEARLY_FULL if inquiry.reports(Error.NO_SPACE) else 100
+    full = [disk for disk in disks if disk.used_percent >= least and _is_writable(inquiry, disk)]
+    for disk in sorted(full, key=lambda disk: -disk.used_percent):
+        if (bearing := _bearing(inquiry, disk, disks)) is not None:
+            yield _with_backlog(inquiry, _with_largest(inquiry, disk, lack_of_space(inquiry, disk, bearing)))
+
+
+def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
+    mount = mount_of(inquiry.incident, inquiry.node, disk.mount)
+    return mount is None or "ro" not in mount.options
+
+
+def _bearing(inquiry: Inquiry, disk: FileSystem, disks: list[FileSystem]) -> Bearing | None:
+    """Return how closely a full file system belongs to the failure; None if the resource is not known to use it."""
+    inner = [each.mount for each in disks if not is_below(disk.mount, each.mount)]
+    bearings = [
+        bearing
+        for bearing, text in inquiry.texts(Error.NO_SPACE)
+        if any(is_below(path, disk.mount) and not is_below(path, *inner) for path in text.paths)
+    ]
+    if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
+        return Bearing.PROVED if bearings else Bearing.NAMED if disk.used_percent >= 100 else None  # noqa: PLR2004
+    return min(bearings, default=None)
+
+
+def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
+    """Return a fault with the deepest directory that holds more than half of what is used."""
+    heading = f"{'inodes' if disk.of_inodes else 'space'} {disk.mount}"
+    lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
+    sizes = [(int(found[1]), found[2], line) for line in lines if (found := _USAGE.fullmatch(line.text))]
+    total = next((size for size, path, _ in sizes if path == disk.mount), 0)
+    large = [each for each in sizes if each[1] != disk.mount and 0 < total < 2 * each[0]]
+    if not large:
+        return fault
+    size, path, line = max(large, key=lambda each: len(each[1]))
+    fact = Phrase("{path} holds {percent} % of what is stored there.", path=path, percent=str(100 * size // total))
+    title = Phrase("{title}, mostly because of {path}", title=fault.title, path=path)
+    return fault._replace(
+        thing=path, title=title, parts=(*fault.parts, inquiry.fact(fact, Source(line.file, line.line)))
+    )
+
+
+def _with_backlog(inquiry: Inquiry, fault: Fault) -> Fault:
+    """Return a fault with the task that failed to move files out of the directory in which the service ran out of space."""
+    found = next(_failed_tasks(inquiry), None)
+    if found is None:
+        return fault
+    task, folder, line = found
+    words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.thing}
+    fact = inquiry.fact(Phrase("Before that, it logged: {words}.", words=line.words), line.source)
+    fix = (
+        Phrase("On {node}, make its {task} work again. Do not delete files in {folder} by hand.", **words),
+        Phrase("Enlarge the file system of {mount} on {node}, so that it can start and catch up.", **words),
+    )
+    title = Phrase("{mount} is full, after its {task} failed", **words)
+    return fault._replace(title=title, parts=(*fault.parts, fact), fix=fix)
+
+
+def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, Statement]]:
+    texts = (message.words for message in inquiry.messages if Error.NO_SPACE in message.errors)
+    folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
+    if not folders or (end_us := inquiry.trouble.time_us) is None:
+        return
+    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, Period(end_us - _FILLING, end_us)):
+        if line.origin is Origin.SERVICE and "o space" not in line.words and (task := _FAILED_TASK.search(line.words)):
+            yield from ((task[1], folder, line) for folder in folders if f"{folder}/" in line.words)
