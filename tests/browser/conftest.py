@@ -109,11 +109,15 @@ def lines(browser):
     return browser.execute_script(script)
 
 
-def opened(browser, address):
-    """Open a page, and wait until its events can be filtered."""
+def opened(browser, address, *, tables=True):
+    """Open a page, and wait until its events can be filtered; with `tables`, unfold the events and failures."""
     browser.get(address)
     ready = "return performance.getEntriesByName('ha-report:events').length > 0 || !document.querySelector('.events')"
     WebDriverWait(browser, 20, 0.02).until(lambda it: it.execute_script(ready))
+    if tables:
+        browser.execute_script(
+            "document.querySelectorAll(':is(#events, #failures) > details').forEach((it) => (it.open = true))"
+        )
 
 
 def unfold(browser):

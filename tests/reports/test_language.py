@@ -172,7 +172,7 @@ def test_the_commands_are_the_same_in_every_language():
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
     command = "crm_resource --cleanup --resource r_ip --node node02"
     for language in LANGUAGES:
-        assert f"<code>{command}</code>" in html.render(report, language)
+        assert f"<code>{command}</code>" in re.sub("</?span.*?>", "", html.render(report, language))
         assert command in markdown.render(report, language)
 
 
