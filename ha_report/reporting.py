@@ -1,7 +1,6 @@
 """Joins the diagnosis, the report and the mask: what the files of a report on an incident show."""
 
 from ha_report import __version__
-from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.incident.incident import Incident
@@ -13,5 +12,5 @@ from reports.write_report import Contents, contents_of
 def report_on(incident: Incident, mask: Mask | None = None) -> Contents:
     """Return the contents of a report, by default without secrets; the files of the incident must be open."""
     findings = findings_of(incident)
-    report = build_report(incident, findings, version=__version__, answers=answers_of(incident), checker=faults_in)
+    report = build_report(incident, findings, version=__version__, answers=answers_of(incident))
     return (mask or Mask(incident))(contents_of(incident, report))

@@ -1,13 +1,18 @@
 """The answer above the headline: what is down and since when, what recovered, and how many nodes are online."""
 
-from collections.abc import Iterator, Sequence
-from datetime import datetime, timezone
-from typing import NamedTuple
+from collections.abc import Iterator, Mapping, Sequence
 
+from ha_report.incident.facts.at_the_end import ids_of, lasting, lasting_of_nodes, lasting_of_services, of_services
+from ha_report.incident.facts.interruptions import Interruption, interruptions
+from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.history.listing import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.wording.times import duration_text
-from ha_report.times import SECOND, TimeWord, instant
+from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
+from ha_report.incident.incident import Incident
+from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
+from ha_report.incident.wording.times import around_all, clock_of, duration_text, for_how_long, since
+from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 from reports.summary_data import AnswerPart
@@ -20,28 +25,21 @@ LABELS = {
     "unsure": Phrase("May be down"),
 }
 CERTAIN = ("down", "runs twice", "not promoted")
-TOGETHER_US = 60 * SECOND  # services that stopped within this time have one time
-FEW_NODES = 3
+FEW = 3  # names, each of which can have its own time
+_KINDS = {
+    "down": (Kind.DOWN,),
+    "runs twice": (Kind.RAN_TWICE,),
+    "not promoted": (Kind.NOT_PROMOTED,),
+    "unsure": (Kind.UNSEEN,),
+}
 
 NOTHING_FAILED = Phrase("nothing failed in this period")
 NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
 
 
-class Clock(NamedTuple):
-    """Prints times for a reader who knows the window of the report."""
-
-    window: tuple[datetime | None, datetime | None]
-    zone: timezone
-
-    def text(self, time_us: int) -> str:
-        """Return "21:16:49", with the date unless the whole window is of that day."""
-        days = {time.astimezone(self.zone).date() for time in (instant(time_us), *self.window) if time}
-        return TimeWord(time_us, dated=len(days) > 1)
-
-
 def answer_of(
+    incident: Incident,
     state: ServiceState,
-    clock: Clock,
     *,
     has_failures: bool,
     is_healthy: bool = False,
@@ -58,58 +56,44 @@ def answer_of(
     if is_healthy:
         is_done = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
-        nothing = AnswerPart("good", text, None)
-        interrupted = recovered_parts(state, Phrase("Interrupted"))
-        return (nothing, *disabled_parts(state), *interrupted, *source_parts(state, clock))
+        nothing = AnswerPart("good", text, None, _running(incident))
+        interrupted = recovered_parts(incident, state, Phrase("Interrupted"))
+        return (nothing, *disabled_parts(incident, state), *interrupted, *source_parts(incident, state))
     return (
-        *outage_parts(state.outages, clock),
-        *node_parts(state.members.down, clock),
-        *weak_parts(state),
-        *calm_parts(state, is_sure=is_sure),
-        *count_parts(state),
-        *recovered_parts(state, Phrase("Was down in one of the incidents") if has_incidents else Phrase("Was down")),
+        *outage_parts(incident, state.outages),
+        *node_parts(incident, state.members.down),
+        *weak_parts(incident, state),
+        *calm_parts(incident, state, is_sure=is_sure),
+        *count_parts(incident, state),
+        *recovered_parts(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
         *(() if has_failures or state.has_trouble else nothing_failed(state, has_logs=has_logs)),
-        *source_parts(state, clock),
+        *source_parts(incident, state),
     )
 
 
-def outage_parts(outages: Sequence[Outage], clock: Clock) -> Iterator[AnswerPart]:
+def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[AnswerPart]:
     """Yield the services in trouble, a part for each kind of trouble."""
     for trouble, label in LABELS.items():
-        found = [outage for outage in outages if outage.trouble == trouble]
-        if found:
-            names = list_text([outage.name for outage in found])
-            since = [outage.since_us for outage in found if outage.since_us is not None]
-            failed = [outage.failed_us for outage in found if outage.failed_us is not None]
-            text = (
-                with_time(names, since, clock)
-                if since or not failed
-                else Phrase("{names}, failed at {time}", names=names, time=clock.text(min(failed)))
-            )
-            yield AnswerPart("bad" if trouble in CERTAIN else "doubtful", label, text)
+        if facts := {outage.name: _facts_of(incident, outage) for outage in outages if outage.trouble == trouble}:
+            yield _with_times(incident, "bad" if trouble in CERTAIN else "doubtful", label, facts)
 
 
-def node_parts(nodes: Sequence[NodeOutage], clock: Clock) -> Iterator[AnswerPart]:
-    """Yield the nodes that are down, and those that others lost; each of a few has its own time."""
+def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
+    if outage.trouble == "not monitored":
+        return lasting(incident, Kind.MAINTENANCE)
+    found = lasting_of_services(incident, [outage.name], *_KINDS[outage.trouble])
+    return found or of_services(incident, [outage.name], Kind.FAILED)[-1:]
+
+
+def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[AnswerPart]:
+    """Yield the nodes that are down, and those that others lost."""
     for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
-        found = [node for node in nodes if node.is_known is is_known]
-        times = [node.since_us for node in found if node.since_us is not None]
-        seconds = {node.since_us and node.since_us // SECOND for node in found}
-        if len(seconds) > 1 and len(found) <= FEW_NODES:
-            yield AnswerPart("bad", label, list_text([node_text(node, clock) for node in found]))
-        elif found:
-            names = list_text([node.name for node in found])
-            yield AnswerPart("bad", label, with_time(names, times, clock, together_us=SECOND))
+        names = (node.name for node in nodes if node.is_known is is_known)
+        if facts := {name: lasting_of_nodes(incident, [name], Kind.ABSENT) for name in names}:
+            yield _with_times(incident, "bad", label, facts)
 
 
-def node_text(node: NodeOutage, clock: Clock) -> str:
-    """Return "node01 since 21:45:11"."""
-    if node.since_us is None:
-        return node.name
-    return Phrase("{node} since {time}", node=node.name, time=clock.text(node.since_us))
-
-
-def weak_parts(state: ServiceState) -> Iterator[AnswerPart]:
+def weak_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     """Yield the services that run, but fail again and again or lack instances."""
     flapping = [
         Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
@@ -119,26 +103,49 @@ def weak_parts(state: ServiceState) -> Iterator[AnswerPart]:
         Phrase("{name} (on {count} of {all} nodes)", name=clone.name, count=str(clone.running), all=str(clone.wanted))
         for clone in state.degraded
     ]
-    for label, texts in ((Phrase("Flapping"), flapping), (Phrase("Degraded"), degraded)):
-        if texts:
-            yield AnswerPart("bad", label, list_text(texts))
+    if flapping:
+        failures = of_services(incident, (service.name for service in state.flapping), Kind.FAILED)
+        yield AnswerPart("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
+    if degraded:
+        runs = of_services(incident, (clone.name for clone in state.degraded), Kind.RAN)
+        yield AnswerPart("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
-def with_time(names: str, times_us: Sequence[int], clock: Clock, together_us: int = TOGETHER_US) -> str:
-    """Return names with the time since when they are down, as far as it is known."""
-    if not times_us:
-        return names
-    begin = clock.text(min(times_us))
-    if max(times_us) - min(times_us) > together_us:
-        return Phrase("{names}, the first since {time}", names=names, time=begin)
-    return Phrase("{names}, since {time}", names=names, time=begin)
+def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> AnswerPart:
+    """Return names with the time since when their facts hold.  One time stands for all only if all have it."""
+    begins = {name: begin for name, own in facts.items() if (begin := _begin_of(incident, own))}
+    times = sorted(begin.latest_us or 0 for begin in begins.values())
+    names, clock = list_text(list(facts)), clock_of(incident)
+    if not begins:
+        text = names
+    elif len(begins) == len(facts) and times[-1] - times[0] <= ABOUT:
+        text = Phrase("{names}, {since}", names=names, since=since(around_all([*begins.values()]), clock))
+    elif len(facts) <= FEW:
+        each = (Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts)
+        text = Phrase.joined(each, ", ")
+    else:
+        first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
+        text = Phrase("{names}, some {since}", names=names, since=since(first, clock))
+    return AnswerPart(kind, label, text, ids_of(fact for own in facts.values() for fact in own))
 
 
-def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
+def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when the first of some facts began; None if only the last status shows it."""
+    first = min(facts, key=order_of, default=None)
+    if first is None or first.time_us is None:
+        return None
+    is_status = any(abs((each.time_us or 0) - first.time_us) < SECOND for each in incident.snapshots)
+    is_last = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
+    if first.begin.earliest_us is None and first.follows is None and is_status and is_last:
+        return None
+    return Bounds(first.begin.earliest_us or 0, first.time_us)
+
+
+def calm_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
     """Yield that nothing is down, or that the files do not show it."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
-        yield AnswerPart("bad", Phrase("The nodes cannot see each other"), sides)
+        yield AnswerPart("bad", Phrase("The nodes cannot see each other"), sides, ids_of(lasting(incident, Kind.SPLIT)))
     if state.has_trouble:
         return
     if is_state_unknown(state):
@@ -148,10 +155,10 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
         yield AnswerPart("doubtful", LABELS["down"], text)
     elif state.fence_devices_down:
-        yield AnswerPart("doubtful", Phrase("Fence device down"), list_text(state.fence_devices_down))
-        yield AnswerPart("good", Phrase("No service is down"), None)
+        yield _stopped(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield AnswerPart("good", Phrase("No service is down"), None, _running(incident))
     else:
-        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None)
+        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None, _running(incident))
 
 
 def is_state_unknown(state: ServiceState) -> bool:
@@ -165,11 +172,12 @@ def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
     return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
 
 
-def count_parts(state: ServiceState) -> Iterator[AnswerPart]:
+def count_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
     if members.is_counted and (members.online or members.down):
-        yield AnswerPart("plain", None, nodes_text(members, state.in_maintenance))
+        facts = lasting(incident, Kind.MEMBER, Kind.ABSENT, Kind.STANDBY, Kind.MAINTENANCE)
+        yield AnswerPart("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
@@ -177,14 +185,25 @@ def count_parts(state: ServiceState) -> Iterator[AnswerPart]:
             if state.resources_unknown or any(outage.trouble not in CERTAIN for outage in state.outages)
             else Phrase("{count} of {all} resources running", **resources)
         )
-        yield from () if members.is_split else [AnswerPart("plain", None, text)]
-    yield from disabled_parts(state)
+        yield from () if members.is_split else [AnswerPart("plain", None, text, _running(incident))]
+    yield from disabled_parts(incident, state)
 
 
-def disabled_parts(state: ServiceState) -> Iterator[AnswerPart]:
+def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
-        yield AnswerPart("plain", Phrase("Disabled"), list_text(state.disabled))
+        yield _stopped(incident, "plain", Phrase("Disabled"), state.disabled)
+
+
+def _stopped(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:
+    return AnswerPart(kind, label, list_text(names), ids_of(lasting_of_services(incident, names, Kind.DOWN, Kind.HELD)))
+
+
+def _running(incident: Incident) -> tuple[str, ...]:
+    """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
+    runs = {(run.resource, run.node): run for run in facts_of(incident, Kind.RAN)}
+    unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
+    return ids_of((*unended, *lasting(incident, Kind.DOWN, Kind.UNSEEN)))
 
 
 def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
@@ -203,19 +222,34 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     return text
 
 
-def recovered_parts(state: ServiceState, label: str) -> Iterator[AnswerPart]:
+def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
     """Yield the services that were down and run again, and apart from them those that only a request interrupted."""
     for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
-        found = [recovery for recovery in state.recoveries if recovery.is_requested is is_requested]
-        if found:
-            names = list_text([recovery.name for recovery in found])
-            words = {"names": names, "length": duration_text(found[0].longest_us / SECOND)}
-            text = (
-                Phrase("{names}, for {length}", **words)
-                if len(found) == 1
-                else Phrase("{names}, for up to {length}", **words)
-            )
-            yield AnswerPart("plain", heading, text)
+        recoveries = (recovery for recovery in state.recoveries if recovery.is_requested is is_requested)
+        if found := {each.name: longest for each in recoveries if (longest := _longest_of(incident, each))}:
+            whole = max(found.values(), key=_least_length).whole
+            length, time = for_how_long(whole.length), clock_of(incident)(whole.time_us or 0)
+            words = {"names": list_text(list(found)), "length": length, "time": time}
+            if (
+                len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in found.values()})
+                == 1
+            ):
+                text = Phrase("{names}, {length|} around {time}", **words)
+            else:
+                text = Phrase("{names}, the longest {length|} around {time}", **words)
+            yield AnswerPart("plain", heading, text, ids_of(fact for each in found.values() for fact in each.outages))
+
+
+def _longest_of(incident: Incident, recovery: Recovery) -> Interruption | None:
+    """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
+    over = (fact for fact in of_services(incident, [recovery.name], Kind.DOWN) if fact.end and fact.begin.earliest_us)
+    found = interruptions(fact for fact in over if fact.how not in ("disabled", "removed"))
+    unplanned = [each for each in found if any(fact.how != "request" for fact in each.outages)]
+    return max(unplanned or found, key=_least_length, default=None)
+
+
+def _least_length(interruption: Interruption) -> int:
+    return interruption.whole.length.earliest_us or 0
 
 
 def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:
@@ -224,18 +258,18 @@ def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPar
         yield AnswerPart("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
 
 
-def source_parts(state: ServiceState, clock: Clock) -> Iterator[AnswerPart]:
+def source_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     """Yield for which time the answer holds, and whether it only follows from logs."""
     if state.time_us is None:
         return
     time = TimeWord(state.time_us, dated=True)  # nobody knows how old a report is when it is read
     if state.has_status:
-        yield AnswerPart("source", None, Phrase("as of {time} {zone}", time=time, zone=clock.zone.tzname(None)))
+        yield AnswerPart("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
     else:
         yield AnswerPart(
             "source",
             None,
             Phrase(
-                "from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=clock.zone.tzname(None)
+                "from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=incident.zone.tzname(None)
             ),
         )

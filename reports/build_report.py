@@ -16,15 +16,14 @@ from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
 from ha_report.incident.wording.statements import all_facts
-from ha_report.times import utc
 from reports.build_summary import group_failures, summary_as_read
 from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
 from reports.event_rows import change_rows, quoted_rows, table_of
-from reports.excerpts import excerpt_of
+from reports.excerpts import excerpt_of, story_step
 from reports.node_cards import node_cards
 from reports.proof_lines import proofs_of
-from reports.report_data import Excerpt, Placement, Report, StoryStep, Timeline
+from reports.report_data import Excerpt, Placement, Report, Timeline
 from reports.timeline.build_timeline import build_timeline
 from reports.verdict import older_failures
 
@@ -37,7 +36,6 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Evidence
     from ha_report.incident.node_answers import ClusterAnswers
     from reports.event_table import EventRow
-    from reports.postmortem.factors import Checker
     from reports.summary_data import Summary
 
 
@@ -47,7 +45,6 @@ def build_report(
     *,
     version: str,
     answers: ClusterAnswers | None = None,
-    checker: Checker = lambda _incident, _topic: (),
 ) -> Report:
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
@@ -65,7 +62,7 @@ def build_report(
     report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
     report.older = older_failures(incident, findings, report.verdict)
     report.differences = tuple(differences_of(incident, findings))
-    report.postmortem = postmortem_of(incident, report, told, checker)
+    report.postmortem = postmortem_of(incident, report, told)
     return in_original_lines(report, incident.line_maps)
 
 
@@ -106,10 +103,7 @@ def _shared_part(incident: Incident, findings: Sequence[Finding], version: str, 
         failed_operations=tuple(incident.failed_operations),
         failure_groups=failure_groups,
         cards=node_cards(incident, failure_groups),
-        story=tuple(
-            StoryStep(utc(step.time_us), step.node, step.severity, step.sentence_key, step.sentence, step.source)
-            for step in told
-        ),
+        story=tuple(map(story_step, told)),
         inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
         timeline=None,

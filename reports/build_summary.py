@@ -9,7 +9,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, base_name
 from ha_report.times import utc
-from reports.answer import Clock, answer_of
+from reports.answer import answer_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_names
 from reports.summary_data import AnswerPart, FailureGroup, Summary, Verdict
@@ -34,8 +34,8 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
     verdict = verdict_of(incident, findings, failure_groups, state)
     tabs = chapter_tabs(incident, findings, verdict)
     answer = answer_of(
+        incident,
         state,
-        Clock(window, incident.zone),
         has_failures=bool(failure_groups) or verdict.finding is not None,
         is_healthy=verdict.is_healthy,
         is_sure=not runs_where_it_failed(incident, verdict),

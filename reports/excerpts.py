@@ -9,14 +9,18 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.grouping import in_runs
 from ha_report.incident.model import Source
-from ha_report.times import microseconds
+from ha_report.incident.story.step import Step
+from ha_report.times import microseconds, utc
 from reports.event_rows import copies_in, merged, severest
 from reports.event_table import EventRow, EventTable
 from reports.report_data import Excerpt, StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
 LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure
+FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")
+MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
 MOST_KEY_EVENTS = 20
 MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
 MOST_OF_A_KIND = 3  # a fourth failure of the same monitor is nothing new
@@ -108,22 +112,46 @@ def shortened_story(story: Sequence[StoryStep], most: int) -> list[StoryPart]:
     ]
 
 
+def story_step(step: Step) -> StoryStep:
+    """Return a step as the plain data of a report."""
+    return StoryStep(
+        utc(step.time_us), step.node, step.severity, step.kind, step.sentence, step.source, step.statement.facts
+    )
+
+
+def key_steps(story: Sequence[StoryStep], most: int) -> list[StoryStep]:
+    """Return the `most` important steps, in order of time."""
+    return [story[number] for number in sorted(important_steps(story, most))]
+
+
 def important_steps(story: Sequence[StoryStep], most: int) -> set[int]:
-    """Return the numbers of the steps to show: errors first, then what happened near them."""
+    """Return the numbers of the steps to show: the failure, the fencing, the last step, other errors, and what is near them."""
     if len(story) <= most:
         return set(range(len(story)))
-    ranks = list(step_ranks(story))
-    return set(sorted(range(len(story)), key=ranks.__getitem__)[:most])
+    ranks = dict(step_ranks(story))
+    ordered = dict.fromkeys([*_essential_steps(story), *sorted(ranks, key=ranks.__getitem__)])
+    return set(list(ordered)[:most])
 
 
-def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[bool, int, int]]:
-    """Yield a sort key for each step, the first to show has the least; frequent repetitions come last."""
+def _essential_steps(story: Sequence[StoryStep]) -> list[int]:
+    """Return the numbers of the error with which the latest trouble began, of its last fencing, and of the last step."""
+    errors = [(step.time, number) for number, step in enumerate(story) if step.severity == "error" and step.time]
+    troubles = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= NEAR)
+    onset = [run[0][1] for run in troubles[-1:]]
+    later = range(onset[0] if onset else 0, len(story))
+    fencings = [number for number in later if story[number].kind in FENCING_STEPS]
+    return [*onset, *fencings[-1:], *[number for number in later if story[number].kind not in MINOR_STEPS][-1:]]
+
+
+def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, int]]]:
+    """Yield the number and the sort key of each step, the latest first.  Minor steps and frequent repetitions rank last."""
     errors = sorted(step.time for step in story if step.severity == "error" and step.time)
-    seen: Counter[tuple[str, str]] = Counter()
-    for number, step in enumerate(story):
-        alike = (step.kind, step.sentence)
-        seen[alike] += 1
-        yield seen[alike] > MOST_OF_A_KIND, 0 if step.severity == "error" else 2 - is_near(step.time, errors), number
+    seen: Counter[str] = Counter()
+    for number, step in reversed(list(enumerate(story))):
+        seen[step.sentence] += 1
+        is_minor = seen[step.sentence] > MOST_OF_A_KIND or step.kind in MINOR_STEPS
+        is_grave = step.severity == "error" or step.kind in FENCING_STEPS
+        yield number, (is_minor, 0 if is_grave else 2 - is_near(step.time, errors))
 
 
 def is_near(time: datetime | None, failures: list[datetime], before: timedelta = NEAR) -> bool:

@@ -106,6 +106,7 @@ def without_events(report: Report) -> dict[str, Any]:
         "changes": [change_entry(change) for change in report.changes],
         "differences": [difference_entry(difference) for difference in report.differences],
         "facts": [fact_entry(*worded) for worded in report.facts],
+        "state_lines": [{"text": part.whole, "facts": list(part.facts)} for part in report.answer],
     }
 
 

@@ -103,6 +103,7 @@ class Mark(NamedTuple):
     evidence: tuple[Evidence, ...]  # a few of the lines that report it; the text without time and host
     times: int = 1
     last: datetime | None = None  # time of the latest of several
+    facts: tuple[str, ...] = ()  # the ids of those that it tells; a plan or a transition is none
 
 
 class Bar(NamedTuple):
@@ -161,8 +162,9 @@ class Timeline(NamedTuple):
 class Block(NamedTuple):
     """A paragraph, a quotation, a list or a table of the postmortem."""
 
-    kind: str  # "paragraph", "quotation", "list", "table"; "gap": what the author has to add
+    kind: str  # "paragraph", "quotation", "list", "table"
     rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
+    facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of those that it tells
 
 
 class Postmortem(NamedTuple):

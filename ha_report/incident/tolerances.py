@@ -89,4 +89,5 @@ JOB_TO_MONITOR = 30 * SECOND  # at most from a job to the monitor that finds its
 # Words
 
 ABOUT = 10 * SECOND  # a time whose bounds are this close is told as one, with "about"
+BRIEF_OUTAGE = 60 * SECOND  # the story tells a shorter one only with the start that ended it
 WIDEST_RANGE = 300 * SECOND  # of a length whose bounds are further apart, only the least is told

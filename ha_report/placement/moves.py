@@ -6,11 +6,12 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.facts.listing import of_node
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
-from ha_report.incident.story.step import FAILURES, Step
-from ha_report.incident.story.steps import steps
+from ha_report.incident.wording.statements import Statement, began
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
 from ha_report.placement.reasons.explain import Explainer, units_of
@@ -20,7 +21,7 @@ from ha_report.translation import Phrase
 
 _NEAR = 5 * SECOND  # between the scheduler's input and the log lines about its decision
 _SOON = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
-_ENDS = ("lost", "cut-off", "shutdown", "left", "fenced", "fenced-alive", "standby")  # steps of the story, of nodes
+_ENDS = (Kind.ABSENT, Kind.FENCED, Kind.STANDBY)  # after which a node runs nothing
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
@@ -45,18 +46,17 @@ def moves(incident: Incident, name: str) -> list[Move]:
         times = [event.time_us or 0 for event in planned]
         inputs = [input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= _NEAR for time_us in times)]
     found = [move for time_us in inputs[-_MOST:] for move in _decided(incident, name, time_us)]
-    story = steps(incident)
     found += [
         move
         for event in planned
-        if (move := _from_log(story, name, event))
+        if (move := _from_log(incident, name, event))
         and not any(abs(move.time_us - known.time_us) <= _NEAR for known in found)
     ]
-    found += _unplanned(incident, name, story, found)
+    found += _unplanned(incident, name, found)
     return sorted(found, key=lambda move: move.time_us)
 
 
-def _unplanned(incident: Incident, name: str, story: Sequence[Step], decided: Sequence[Move]) -> list[Move]:
+def _unplanned(incident: Incident, name: str, decided: Sequence[Move]) -> list[Move]:
     """Return the moves that the history has and no decision explains, as the DC's files are missing."""
     first = next(iter(primitives_in(incident, name)), name)
     found = []
@@ -65,9 +65,9 @@ def _unplanned(incident: Incident, name: str, story: Sequence[Step], decided: Se
         if not any(
             move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + _NEAR for move in decided
         ):
-            cause = _cause(story, {name, first}, before.node, end_us + _NEAR)
-            reason = Reason("event", cause.sentence) if cause else Reason("log", _NO_DECISION)
-            source = (cause and cause.source) or after.source
+            cause = _cause(incident, {name, first}, before.node, end_us + _NEAR)
+            reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
+            source = (cause and cause.sources[0]) or after.source
             found.append(
                 Move(end_us if after.first.is_exact else after.begin_us, before.node, after.node, (reason,), source)
             )
@@ -130,7 +130,7 @@ def _no_longer(incident: Incident, name: str, node: Node | None, time_us: int) -
     return (Reason("no-longer", text),)
 
 
-def _from_log(story: Sequence[Step], name: str, event: Event) -> Move | None:
+def _from_log(incident: Incident, name: str, event: Event) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
     nodes = _ROLES.sub(" ", event.value or "").split()
     if not nodes or event.time_us is None:
@@ -139,10 +139,10 @@ def _from_log(story: Sequence[Step], name: str, event: Event) -> Move | None:
     after = None if event.operation == "Stop" else nodes[-1]
     if before == after:
         return None
-    cause = _cause(story, {name, base_name(event.resource or "")}, before, event.time_us)
-    if cause is not None and cause.source is not None:
-        reason = Reason("event", cause.sentence, cause.source.line)
-        return Move(event.time_us, before, after, (reason,), cause.source)
+    cause = _cause(incident, {name, base_name(event.resource or "")}, before, event.time_us)
+    if cause is not None:
+        reason = Reason("event", cause.text, cause.sources[0].line)
+        return Move(event.time_us, before, after, (reason,), cause.sources[0])
     text = (
         Phrase('The scheduler\'s log gives the reason "{reason}"', reason=event.reason)
         if event.reason
@@ -152,14 +152,12 @@ def _from_log(story: Sequence[Step], name: str, event: Event) -> Move | None:
     return Move(event.time_us, before, after, (Reason("log", text),), source)
 
 
-def _cause(story: Sequence[Step], names: set[str], node: str | None, time_us: int) -> Step | None:
+def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) -> Statement | None:
     """Return what happened to a resource or its node just before the scheduler's decision."""
     found = [
-        step
-        for step in story
-        if step.node == node is not None
-        and step.time_us is not None
-        and 0 <= time_us - step.time_us <= _SOON
-        and (step.sentence_key in _ENDS or (step.sentence_key in FAILURES and step.values.get("resource") in names))
+        fact
+        for fact in of_node(incident, node or "", Kind.FAILED, *_ENDS)
+        if fact.time_us is not None and 0 <= time_us - fact.time_us <= _SOON
+        if fact.sources and (fact.kind in _ENDS or fact.resource in names)
     ]
-    return found[-1] if found else None
+    return began(incident, found[-1:], None) if found else None

@@ -27,8 +27,6 @@ def _lines(block: Block, say: Language) -> Iterator[str]:
     rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
     if block.kind == "table":
         yield from (*header(rows[0]), *map(row, rows[1:]))
-    elif block.kind == "gap":
-        yield f"**{rows[0][0]}**"
     elif block.kind == "quotation":
         yield "\n>\n".join(f"> {code(text)}" for (text,) in block.rows)
     else:

@@ -1,7 +1,7 @@
 """Marks of the timeline: what happened at one moment, with the log lines that report it.
 
-Failed operations, the scheduler's decisions, fencing, quorum, transitions, changes.  A mark holds names and values; the
-page makes a sentence of them (timeline_words.html.j2).
+The mark of a fact has that fact's sentence.  Decisions and transitions are no facts: they repeat a line of the scheduler,
+in the words of timeline_words.html.j2.
 """
 
 from collections import defaultdict
@@ -9,13 +9,16 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, file_rank
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_at, events_of, file_rank
+from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.stays import Stay, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.partitions import departures_from_cluster
 from ha_report.incident.story.changes import change_steps
+from ha_report.incident.wording.statements import Statement, began, ended
 from ha_report.times import SECOND, instant, microseconds, utc
 from reports.formatting import operation_text, result_text
 from reports.report_data import Mark
@@ -26,8 +29,10 @@ MOST_EVIDENCE = 3  # lines of one mark
 MOST_TRANSITIONS = 3_000  # that get a mark each; of more, those near each other are counted in one
 MOST_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
-_LOST = ("lost", "non-primary")
-_QUORUM_CHANGES = {(None, "lost"), ("has", "lost"), ("lost", "has")}
+_KINDS = {
+    Kind.ABSENT: "lost", Kind.FENCED: "fenced", Kind.FENCING_CONFIRMED: "fenced", Kind.FENCING_FAILED: "not-fenced",
+}  # fmt: skip
+_NO_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
 
 # Of several marks at the same place, the one with the highest number is shown.
 GRAVITY = {
@@ -42,9 +47,10 @@ _REPEATED = 60 * SECOND  # the scheduler plans again after each change, until th
 def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
     """Return the marks of failed operations by resource, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for failed in incident.failed_operations:
+    for failed, statement in _failed_runs(incident):
         if failed.time is not None:
             words = {
+                "sentence": statement.text,
                 "resource": failed.resource,
                 "operation": operation_text(failed.operation, failed.interval_ms),
                 "node": failed.node or "",
@@ -54,8 +60,18 @@ def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
             sources = _best_first(failed, rows)
             evidence = tuple(_line(source, rows) for source in sources[:MOST_EVIDENCE])
             time = _exact_time(failed.time, sources, rows)
-            marks[base_name(failed.resource)].append(Mark(time, "failed", tuple(words.items()), evidence))
+            marks[base_name(failed.resource)].append(
+                Mark(time, "failed", tuple(words.items()), evidence, facts=statement.facts)
+            )
     return {name: sorted(of_resource, key=lambda mark: mark.time) for name, of_resource in marks.items()}
+
+
+def _failed_runs(incident: Incident) -> Iterator[tuple[FailedOperation, Statement]]:
+    """Yield each failed run of an operation, with the statement of its fact as if that had happened once."""
+    for failure, fact in failed_facts(incident).items():
+        if failure.has_result:
+            statement = began(incident, [fact._replace(occurrences=1)], None)
+            yield from ((failed, statement) for failed in failure.operations)
 
 
 def _best_first(failed: FailedOperation, rows: Rows) -> list[Source]:
@@ -84,48 +100,40 @@ def _exact_time(time: datetime, sources: Iterable[Source], rows: Rows) -> dateti
 def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for event in distinct_events(events_of(incident, "resource-cleaned")):
-        if event.resource and event.time_us is not None:
-            words = {"resource": event.resource, "node": event.node or ""}
-            marks[base_name(event.resource)].append(_mark(event, "cleaned", words))
+    for fact, evidence in _with_lines(incident, Kind.CLEANED_UP):
+        marks[fact.resource or ""].append(_of_fact(incident, fact, "cleaned", evidence))
     return marks
 
 
 def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for departure in departures_from_cluster(incident):
-        if departure.kind in ("lost", "cut off"):
-            words = {"node": departure.node, "how": departure.kind}
-            mark = _mark(departure.reports[0], "lost", words, [*departure.reports, *departure.proof])
-            marks[departure.node].append(mark)
-    for fencing in fencings(incident):
-        words = {
-            "node": fencing.node,
-            "by": fencing.fenced_by or "",
-            "tries": str(fencing.failed_tries),
-            "device": ", ".join(fencing.devices),
-        }
-        kind, time_us = ("fenced", fencing.end_us) if fencing.done else ("not-fenced", fencing.begin_us)
-        mark = _mark(fencing.results[0], kind, words, [*fencing.results, *fencing.device_lines])
-        marks[fencing.node].append(mark._replace(time=instant(time_us)))
-    for event in quorum_changes(incident):
-        kind = "quorum-lost" if event.value in _LOST else "quorum"
-        marks[event.writer or ""].append(_mark(event, kind, {"node": event.writer or ""}))
-    return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items() if name}
+    for fact, evidence in _with_lines(incident, *_KINDS):
+        if fact.node and fact.how not in _NO_LOSS:
+            marks[fact.node].append(_of_fact(incident, fact, _KINDS[fact.kind], evidence))
+    for fact, evidence in _with_lines(incident, Kind.NO_QUORUM):
+        for node in fact.others:
+            marks[node] += _quorum_marks(incident, fact, evidence)
+    return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items()}
 
 
-def quorum_changes(incident: Incident) -> Iterator[Event]:
-    """Yield the events in which a node loses or regains quorum, once each; a node that starts has not lost it."""
-    state: dict[str, str] = {}
-    for event in distinct_events(events_of(incident, "quorum", "stack-started")):
-        if event.writer is None or event.time_us is None:
-            continue
-        before = state.get(event.writer)
-        now = "new" if event.kind != "quorum" else "lost" if event.value in _LOST else "has"
-        if (before, now) in _QUORUM_CHANGES:
-            yield event
-        state[event.writer] = "new" if (before, now) == ("new", "lost") else now
+def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
+    yield _of_fact(incident, loss, "quorum-lost", evidence[:1])
+    if loss.end and loss.end.latest_us and (end := ended([loss], None)):
+        yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
+
+
+def _with_lines(incident: Incident, *kinds: Kind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
+    """Yield the facts of some kinds that have a time, each with its lines."""
+    facts = [fact for fact in facts_of(incident, *kinds) if fact.time_us is not None]
+    rows = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}
+    for fact in facts:
+        yield fact, tuple(_line(source, rows) for source in fact.sources[:MOST_EVIDENCE])
+
+
+def _of_fact(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
+    words = ("node", fact.node or ""), ("sentence", began(incident, [fact], None).text)
+    return Mark(instant(fact.time_us or 0), kind, words, evidence, facts=(fact.id,))
 
 
 def transition_marks(incident: Incident) -> list[Mark]:
@@ -154,8 +162,9 @@ def change_marks(incident: Incident) -> list[Mark]:
         Mark(
             instant(step.time_us or 0),
             "change",
-            (("change", step.sentence),),
+            (("sentence", step.sentence),),
             quoted.get(step.source, ()) if step.source else (),
+            facts=step.statement.facts,
         )
         for step in steps
     ]
@@ -170,9 +179,9 @@ def _message(incident: Incident, source: Source) -> tuple[Evidence, ...]:
     return (Evidence(*source, text if len(text) <= LONGEST_QUOTE else ""),)
 
 
-def _mark(event: Event, kind: str, words: dict[str, str], more: Iterable[Event] = ()) -> Mark:
-    lines = dict.fromkeys(Evidence(each.file, each.line, each.text[:LONGEST_QUOTE]) for each in (event, *more))
-    return Mark(instant(event.time_us or 0), kind, tuple(words.items()), tuple(lines)[:MOST_EVIDENCE])
+def _mark(event: Event, kind: str, words: dict[str, str]) -> Mark:
+    line = Evidence(event.file, event.line, event.text[:LONGEST_QUOTE])
+    return Mark(instant(event.time_us or 0), kind, tuple(words.items()), (line,))
 
 
 def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:

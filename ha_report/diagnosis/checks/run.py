@@ -32,12 +32,6 @@ def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
 
-@per_incident
-def faults_in(incident: Incident, subject: str) -> list[CheckResult]:
-    """Return the faults that the checks of one subject find."""
-    return [result for result in _results_in(incident, subject) if result.outcome is CheckOutcome.FAILED]
-
-
 def _results_in(incident: Incident, subject: str) -> Iterator[CheckResult]:
     return (result for check in checks_in(subject) for result in results_of(incident, subject, check))
 

@@ -11,6 +11,7 @@ from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.wording.statements import Statement, ended, recurred, told, told_time
+from ha_report.incident.wording.times import clock_of
 
 _QUOTED = 2  # lines for each sentence
 _ENDS_MATTER = (Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN)
@@ -43,21 +44,22 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
         for fact in with_effects(incident, causes)
         if fact.resource is None or fact.resource in subjects or serves(incident, fact.resource)
     )
-    yield from _repetitions(causes)
-    yield from told(incident, _past(effects, {fact.id for fact in causes}))
-    yield from filter(None, (ended([fact]) for fact in effects if fact.kind in _ENDS_MATTER))
+    clock = clock_of(incident)
+    yield from (recurred(same, clock) for same in _repeated(causes))
+    yield from told(incident, _past(effects, {fact.id for fact in causes}), clock)
+    yield from filter(None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER))
     present = [fact for fact in effects if fact.lasts]
     present += [fact for name in subjects for fact in _state_of(incident, name, effects)]
     if any(fact.kind is Kind.DOWN for fact in present):
         present += _unavailable_nodes(incident)
-    yield from told(incident, sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES))
+    yield from told(incident, sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES), clock)
 
 
-def _repetitions(causes: Sequence[Fact]) -> Iterator[Statement]:
-    """Yield how often each thing happened, if it did more than once on a node."""
+def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
+    """Yield the facts of each thing that happened more than once on a node."""
     for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
         if sum(fact.occurrences for fact in same) > len({(fact.node, fact.others) for fact in same}):
-            yield recurred(same)
+            yield same
 
 
 def _latest(facts: Iterable[Fact]) -> list[Fact]:

@@ -1,16 +1,13 @@
 """Fits the steps of a finding to the present: none at a price if its trouble is over, else which of them restore a service."""
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Aspect, Finding, Topic
+from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.present import later_success
 from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import clock
-from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
 _STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
@@ -20,10 +17,6 @@ _RESTARTS = when_used(r" (?:--)?restart\b")
 def as_of_now(incident: Incident, finding: Finding) -> Finding:
     """Return a finding as it holds when the files end."""
     end_us = finding.claim.over_us
-    time = finding.time if finding.claim.topic == Topic.FENCING else None
-    if time and (done := later_success(incident, finding.node, microseconds(time))):
-        parts = (*(part for part in finding.parts if part.aspect is not Aspect.IMPACT), was_fenced(incident, done))
-        finding, end_us = finding._replace(parts=parts), done.end_us
     if end_us is None:
         return finding
     steps = _harmless(finding.remedy)

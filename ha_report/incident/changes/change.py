@@ -17,6 +17,7 @@ ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 _MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
 _LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
 _BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+_TIMEOUT = when_used(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
 _MOVE = when_used(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
 
 SENTENCES = {
@@ -73,7 +74,7 @@ class Change(NamedTuple):
     def what(self) -> Phrase:
         """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
         if self.kind == SETTING:
-            return _switch(self) or _setting(self)
+            return _switch(self) or _timeout(self) or _setting(self)
         if self.kind in OF_CONFIGURATION:
             return _placement(self) or _object(self)
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
@@ -112,6 +113,19 @@ def _switch(change: Change) -> Phrase | None:
     if change.name == "meta target-role" and (value == "started" or (change.before == "Stopped" and not value)):
         return Phrase("{user|Someone} told the cluster to start {subject}", **words)
     return None
+
+
+def _timeout(change: Change) -> Phrase | None:
+    """Return the change of an operation of which only the timeout differs."""
+    keyword, _, operation = (change.name or "").partition(" ")
+    before, after = (_TIMEOUT.fullmatch(value or "") for value in (change.before, change.after))
+    if keyword != "op" or not before or not after or before.group("head", "tail") != after.group("head", "tail"):
+        return None
+    words = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
+    words |= {"before": before["seconds"], "after": after["seconds"]}
+    if int(after["seconds"]) < int(before["seconds"]):
+        return Phrase("{user|Someone} cut {subject}'s {operation} timeout from {before} s to {after} s", **words)
+    return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **words)
 
 
 def _setting(change: Change) -> Phrase:

@@ -6,9 +6,13 @@ from typing import NamedTuple
 
 from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.facts.listing import during
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.of_people import change_facts
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
+from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -25,7 +29,7 @@ def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
     """Return the story with each change before what followed it; a step without fractions is at the end of its second."""
 
     def place(step: Step) -> tuple[bool, int]:
-        is_rounded = step.sentence_key != "changed" and not (step.time_us or 0) % SECOND
+        is_rounded = step.kind != "changed" and not (step.time_us or 0) % SECOND
         return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
 
     return list(merge(change_steps(incident), story, key=place))
@@ -35,11 +39,21 @@ def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
 def change_steps(incident: Incident) -> list[Step]:
     """Return the steps of the changes in order of time."""
     found = [
-        Step(change.time_us, change.node, "changed", {"change": sentence}, next(iter(change.sources), None))
+        Step(changes[0].time_us, "changed", facts, stating(sentence, facts))
         for batch in _batches(changes_of(incident))
-        for change, sentence in _sentences(batch)
+        for changes, sentence in _sentences(batch)
+        if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
     ]
     return sorted(found, key=lambda step: step.time_us or 0)
+
+
+def _facts(incident: Incident, change: Change) -> list[Fact]:
+    """Return the fact of a change, or that of the boot which it is."""
+    if change in change_facts(incident):
+        return [change_facts(incident)[change]]
+    return [
+        boot for boot in during(incident, (change.time_us, change.time_us), Kind.BOOTED) if boot.node == change.node
+    ]
 
 
 def _batches(changes: Sequence[Change]) -> list[_Batch]:
@@ -57,10 +71,10 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     return batches
 
 
-def _sentences(batch: _Batch) -> Iterator[tuple[Change, str]]:
+def _sentences(batch: _Batch) -> Iterator[tuple[list[Change], Phrase]]:
     first = batch.changes[0]
     if len(batch.changes) <= _MOST_APART:
-        yield from ((change, _with_time(change, change.sentence)) for change in batch.changes)
+        yield from (([change], _with_time(change, change.sentence)) for change in batch.changes)
         return
     names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
     named = listed(names)
@@ -74,10 +88,10 @@ def _sentences(batch: _Batch) -> Iterator[tuple[Change, str]]:
         what = Phrase("The files {names} were changed on {node}", **words)
     else:
         what = Phrase("{user|Someone} changed the configuration of {names}", **words)
-    yield first, _with_time(first, what)
+    yield batch.changes, _with_time(first, what)
 
 
-def _with_time(change: Change, sentence: str) -> str:
+def _with_time(change: Change, sentence: Phrase) -> Phrase:
     if change.since_us is None or change.kind not in (*OF_CONFIGURATION, "ticket"):
         return sentence
     return Phrase("{change}, at some time since {time}", change=sentence, time=date_and_clock(change.since_us))

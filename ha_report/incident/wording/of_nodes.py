@@ -11,19 +11,28 @@ from ha_report.translation import Phrase
 def _went_away(slots: Slots) -> Phrase:
     onset, words = Onset(slots.fact.how), slots.words
     if onset is Onset.REQUEST and slots.fact.detail == "reboot":
-        return Phrase("{node} was rebooted cleanly {when|}", **words)
+        return Phrase.counted(
+            "{node} was rebooted cleanly {when|}", "{node} were rebooted cleanly {when|}", len(slots.nodes), **words
+        )
     if onset is Onset.LOST and slots.fact.others:
         return Phrase("{others} lost contact with {node} {when|}", others=listed(slots.fact.others), **words)
     return {
-        Onset.REQUEST: Phrase("{node} was shut down cleanly {when|}", **words),
-        Onset.FENCED: Phrase("{node} went down by fencing {when|}", **words),
-        Onset.CUT_OFF: Phrase("{node} was cut off from the others {when|}", **words),
+        Onset.REQUEST: Phrase("{node} left the cluster cleanly {when|}", **words),
+        Onset.FENCED: Phrase("Fencing took {node} down {when|}", **words),
+        Onset.CUT_OFF: Phrase.counted(
+            "{node} was cut off from the others {when|}",
+            "{node} were cut off from the others {when|}",
+            len(slots.nodes),
+            **words,
+        ),
         Onset.PANIC: Phrase("The kernel of {node} panicked {when|}", **words),
         Onset.WATCHDOG: Phrase("The sbd watchdog reset {node} {when|}", **words),
         Onset.ABRUPT: Phrase("{node} went silent {when|} without a shutdown", **words),
-        Onset.LOST: Phrase("{node} was lost {when|}", **words),
+        Onset.LOST: Phrase.counted("{node} was lost {when|}", "{node} were lost {when|}", len(slots.nodes), **words),
         Onset.LEFT: Phrase("{node} left the cluster {when|}", **words),
-        Onset.UNKNOWN: Phrase("{node} was out of the cluster {when|}", **words),
+        Onset.UNKNOWN: Phrase.counted(
+            "{node} was out of the cluster {when|}", "{node} were out of the cluster {when|}", len(slots.nodes), **words
+        ),
     }[onset]
 
 
@@ -37,23 +46,34 @@ def _came_back(slots: Slots) -> Phrase | None:
 
 def _is_away(slots: Slots) -> Phrase:
     if slots.since:
-        return Phrase("{node} has been out of the cluster {since}", **slots.words)
-    return Phrase("{node} is out of the cluster", **slots.words)
+        return Phrase.counted(
+            "{node} has been out of the cluster {since}",
+            "{node} have been out of the cluster {since}",
+            len(slots.nodes),
+            **slots.words,
+        )
+    return Phrase.counted(
+        "{node} is out of the cluster", "{node} are out of the cluster", len(slots.nodes), **slots.words
+    )
 
 
 def _standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
         return Phrase("on-fail=standby put {node} in standby {when|}", **slots.words)
-    return Phrase("{node} was put in standby {when|}", **slots.words)
+    return Phrase.counted(
+        "{node} was put in standby {when|}", "{node} were put in standby {when|}", len(slots.nodes), **slots.words
+    )
 
 
 def _is_in_standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
         return Phrase("on-fail=standby keeps {node} in standby until a clean-up", **slots.words)
     return (
-        Phrase("{node} has been in standby {since}", **slots.words)
+        Phrase.counted(
+            "{node} has been in standby {since}", "{node} have been in standby {since}", len(slots.nodes), **slots.words
+        )
         if slots.since
-        else Phrase("{node} is in standby", **slots.words)
+        else Phrase.counted("{node} is in standby", "{node} are in standby", len(slots.nodes), **slots.words)
     )
 
 
@@ -136,8 +156,8 @@ ENDED: dict[Kind, Wording] = {
     Kind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
     Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
     Kind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
+    Kind.NO_QUORUM: lambda slots: Phrase("The time without quorum ended {when|}", **slots.words),
     Kind.SPLIT: lambda slots: Phrase("The split ended {when|}", **slots.words),
-    Kind.TICKET: lambda slots: Phrase("The ticket {detail} was revoked {when|}", **slots.words),
 }
 HOLDS: dict[Kind, Wording] = {
     Kind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
@@ -148,6 +168,6 @@ HOLDS: dict[Kind, Wording] = {
     Kind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
     Kind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
     Kind.NO_QUORUM: _has_no_quorum,
-    Kind.FENCING_FAILED: lambda slots: Phrase("{node} has not been fenced", **slots.words),
+    Kind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
     Kind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
 }

@@ -17,25 +17,12 @@ def _started(slots: Slots) -> Phrase:
     )
 
 
-def _stopped(slots: Slots) -> Phrase:
-    if slots.fact.end and slots.fact.end.latest_us is None:
-        return Phrase.counted(
-            "{resources} is not known to have run on {node|its node} {when|}",
-            "{resources} are not known to have run on {node|their node} {when|}",
-            slots.number,
-            **slots.words,
-        )
-    return Phrase("{resources} stopped on {node|a node} {when|}", **slots.words)
+def _stopped(slots: Slots) -> Phrase | None:
+    is_known = slots.fact.end is not None and slots.fact.end.latest_us is not None
+    return Phrase("{resources} stopped on {node|a node} {when|}", **slots.words) if is_known else None
 
 
 def _runs(slots: Slots) -> Phrase:
-    if slots.since and slots.fact.how == "started":
-        return Phrase.counted(
-            "{resources} runs on {node|a node} ({since})",
-            "{resources} run on {node|a node} ({since})",
-            slots.number,
-            **slots.words,
-        )
     return Phrase.counted(
         "{resources} runs on {node|a node}", "{resources} run on {node|a node}", slots.number, **slots.words
     )
@@ -62,24 +49,21 @@ def _is_promoted(slots: Slots) -> Phrase:
 
 def _failed(slots: Slots) -> Phrase:
     fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
+    operation = Phrase("health check") if fact.detail == "monitor" else fact.detail
     if fact.how == "reported":
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
-    elif fact.detail is None:
+    elif operation is None:
         what = Phrase("{resources} failed on {node}", **words)
     elif fact.how == "timed out":
-        what = Phrase("The {detail} of {resources} timed out on {node}", **words)
+        what = Phrase("The {operation} of {resources} timed out on {node}", operation=operation, **words)
     elif fact.how == "not running" and fact.detail == "monitor":
-        what = Phrase.counted(
-            "{resources} was found dead on {node}", "{resources} were found dead on {node}", slots.number, **words
-        )
-    elif fact.detail in ("start", "stop"):
-        what = (
-            Phrase("{resources} failed to start on {node}", **words)
-            if fact.detail == "start"
-            else Phrase("{resources} failed to stop on {node}", **words)
-        )
+        what = Phrase("A health check found {resources} not running on {node}", **words)
+    elif fact.detail == "start":
+        what = Phrase("{resources} failed to start on {node}", **words)
+    elif fact.detail == "stop":
+        what = Phrase("{resources} failed to stop on {node}", **words)
     else:
-        what = Phrase("The {detail} of {resources} failed on {node}", **words)
+        what = Phrase("The {operation} of {resources} failed on {node}", operation=operation, **words)
     return repeated(what, slots)
 
 
@@ -90,6 +74,8 @@ def repeated(what: Phrase, slots: Slots) -> Phrase:
         return Phrase("{what} {when|}", **words)
     if slots.when and slots.last and slots.when != slots.last:
         return Phrase("{what} {count} times, first {when} and last {last}", **words)
+    if slots.when and not slots.last:
+        return Phrase("{what} {count} times, first {when}", **words)
     return Phrase("{what} {count} times {when|}", **words)
 
 
@@ -98,7 +84,22 @@ def _went_down(slots: Slots) -> Phrase:
         return Phrase.counted(
             "{resources} was down {length}", "{resources} were down {length}", slots.number, **slots.words
         )
+    if slots.fact.begin.earliest_us is None and slots.fact.node is None:  # it may never have run
+        return Phrase.counted(
+            "{resources} was not running", "{resources} were not running", slots.number, **slots.words
+        )
     return Phrase("{resources} went down {when|}", **slots.words)
+
+
+def was_down(slots: Slots) -> Phrase:
+    """Return the total length of some outages, of which the fact is the last."""
+    if slots.fact.occurrences > 1:
+        return Phrase("{what}, in {count} interruptions", what=_went_down(slots), count=f"{slots.fact.occurrences:,}")
+    if slots.fact.lasts and slots.length and not slots.since:
+        return Phrase.counted(
+            "{resources} has been down {length}", "{resources} have been down {length}", slots.number, **slots.words
+        )
+    return _is_down(slots) if slots.fact.lasts else _went_down(slots)
 
 
 def _is_down(slots: Slots) -> Phrase:
@@ -112,13 +113,13 @@ def _is_down(slots: Slots) -> Phrase:
 
 
 def _was_unseen(slots: Slots) -> Phrase:
-    return Phrase("These files do not show whether {resources} kept running", **slots.words)
+    return Phrase("It is not known whether {resources} kept running", **slots.words)
 
 
 def _is_unseen(slots: Slots) -> Phrase:
     return Phrase.counted(
-        "These files do not show whether {resources} is running",
-        "These files do not show whether {resources} are running",
+        "It is not known whether {resources} is running",
+        "It is not known whether {resources} are running",
         slots.number,
         **slots.words,
     )
@@ -183,17 +184,13 @@ def _banned(slots: Slots) -> Phrase:
     )
 
 
-def _ban_ended(slots: Slots) -> Phrase:
-    return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
-
-
 def _is_banned(slots: Slots) -> Phrase:
     words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
         "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
     )
     if slots.fact.how != "constraint":
-        return Phrase("{what} until a clean-up", what=what)
+        return Phrase("{what} until the failures are cleared", what=what)
     return (
         Phrase("{what} by the constraint {detail}", what=what, detail=slots.fact.detail) if slots.fact.detail else what
     )
@@ -257,7 +254,7 @@ BEGAN: dict[Kind, Wording] = {
     Kind.HELD: _held,
     Kind.CLEANED_UP: _cleaned_up,
 }
-ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted, Kind.BANNED: _ban_ended}
+ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted}
 HOLDS: dict[Kind, Wording] = {
     Kind.RAN: _runs,
     Kind.PROMOTED: _is_promoted,

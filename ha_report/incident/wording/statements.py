@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from ha_report.incident.facts.interruptions import interruptions
 from ha_report.incident.facts.listing import fact_with_id, facts_of
 from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.grouping import grouped, in_runs
@@ -13,7 +14,7 @@ from ha_report.incident.phrases import some
 from ha_report.incident.tolerances import ABOUT
 from ha_report.incident.wording import of_nodes, of_resources
 from ha_report.incident.wording.slots import Slots, Wording
-from ha_report.incident.wording.times import Clock, around_all, for_how_long, since, when
+from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since, when
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
@@ -21,7 +22,8 @@ _BEGAN = of_resources.BEGAN | of_nodes.BEGAN
 _ENDED = of_resources.ENDED | of_nodes.ENDED
 _HOLDS = of_resources.HOLDS | of_nodes.HOLDS
 _TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
-_OF_SEVERAL_NODES = (Kind.RAN, Kind.FAILED, Kind.BANNED, Kind.CLEANED_UP, Kind.BOOTED)
+_OF_SEVERAL_NODES = (Kind.RAN, Kind.FAILED, Kind.BANNED, Kind.CLEANED_UP, Kind.BOOTED, Kind.ABSENT, Kind.STANDBY)
+_TIMELESS = (Kind.RAN, Kind.BANNED, Kind.HELD, Kind.UNSEEN)  # that these hold is told without "since"
 _COUNTED = (Kind.FAILED, Kind.DEVICE_TRIED)  # their end is their last occurrence
 _OPERATIONS = (Kind.RAN, Kind.PROMOTED)
 
@@ -59,13 +61,15 @@ def began(incident: Incident, facts: Sequence[Fact], clock: Clock | None = TimeW
         slots = slots._replace(
             length=for_how_long(around_all([each.length for each in downtimes])) if downtimes else ""
         )
-    return _statement(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
+    return stating(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
 
 
 def ended(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
     """Say that facts which are `alike` ended; None if they have not, or their kind has no words for an end."""
     ends = [fact.end for fact in facts if fact.end]
-    return _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
+    statement = _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
+    stops = (source for fact in facts if fact.kind in _OPERATIONS for source in fact.sources[1:2])
+    return statement and statement._replace(sources=tuple(stops))
 
 
 def holds(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
@@ -87,21 +91,63 @@ def recurred(facts: Sequence[Fact], clock: Clock = TimeWord) -> Statement:
         when=when(told_time(first), clock),
         last=when(max(ends, key=lambda end: end.time_us or 0), clock),
     )
-    return _statement(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
+    return stating(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
+
+
+def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
+    """Say how long resources were down in all; each of them has outages of the same lengths."""
+    own = [fact for fact in outages if fact.resource == outages[0].resource]
+    slots = _slots(outages, [own[-1].begin], clock_of(incident))
+    total = own[-1]._replace(occurrences=len(own))
+    return stating(of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, own))), outages)
+
+
+def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
+    """Say for how long at least one of some resources was down."""
+    wholes = [each.whole for each in interruptions(outages)]
+    if not wholes[-1].lasts:
+        return stating(Phrase("Service was interrupted {length|}", length=_total_length(incident, wholes)), outages)
+    if length := _total_length(incident, wholes[-1:]):
+        return stating(Phrase("The outage has lasted {length} and is not over", length=length), outages)
+    return stating(Phrase("The outage is not over, and the records do not show when it began"), outages)
+
+
+def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
+    """Return the words for the sum of some lengths; a fact that lasts counts until the files end."""
+    lengths = [fact._replace(end=fact.end or Bounds(incident.window_us[1], None)).length for fact in facts]
+    most = [length.latest_us for length in lengths if length.latest_us is not None]
+    least_us = sum(length.earliest_us or 0 for length in lengths)
+    return for_how_long(Bounds(least_us, sum(most) if len(most) == len(lengths) else None))
 
 
 def told(incident: Incident, facts: Iterable[Fact], clock: Clock | None = TimeWord) -> list[Statement]:
     """Return a statement for each set of like facts: in the present tense if they hold at the end, else in the past."""
-    return [holds(same, clock) or began(incident, same, clock) for same in alike(facts)]
+    compared = (
+        _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
+    )
+    return [holds(same, clock) or began(incident, same, clock) for same in alike(compared)]
 
 
-def alike(facts: Iterable[Fact]) -> list[list[Fact]]:
-    """Return facts in sets that differ only in their resources and nodes and began together, in the order of their first members."""
+def _without_begin(fact: Fact) -> Fact:
+    """Return a lasting fact without what its sentence omits, so that equal sentences become one."""
+    how = fact.how if fact.kind not in (Kind.RAN, Kind.ABSENT) else None
+    others = () if fact.kind is Kind.ABSENT else fact.others
+    return fact._replace(begin=Bounds(), follows=None, how=how, others=others)
+
+
+def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
+    """Return facts in sets that differ only in resources and nodes and began together, or `by_end` ended together.
+
+    The sets are in the order of their first members.
+    """
     listed = list(facts)
+    if len(listed) == 1:
+        return [listed]
     places = {fact.id: place for place, fact in enumerate(listed)}
-    sets = (run for same in grouped(listed, _without_resource).values() for run in in_runs(same, _is_together))
-    sets_of_nodes = _across_nodes(sets)
-    return sorted(sets_of_nodes, key=lambda same: places[same[0].id])
+    compared = [fact._replace(begin=fact.end or Bounds(), how=None) for fact in listed] if by_end else listed
+    sets = (run for same in grouped(compared, _without_resource).values() for run in in_runs(same, _is_together))
+    ordered = sorted(_across_nodes(sets), key=lambda same: places[same[0].id])
+    return [[listed[places[fact.id]] for fact in same] for same in ordered]
 
 
 def told_time(fact: Fact) -> Bounds:
@@ -169,7 +215,7 @@ def _worded(
 ) -> Statement | None:
     wording = table.get(facts[0].kind)
     text = wording(_slots(facts, times, clock)) if wording else None
-    return _statement(text, facts) if text else None
+    return stating(text, facts) if text else None
 
 
 def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> Slots:
@@ -183,6 +229,7 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> S
     return slots._replace(when=when(time, clock), since=since(time, clock), last=when(last, clock))
 
 
-def _statement(text: Phrase, facts: Sequence[Fact]) -> Statement:
+def stating(text: Phrase, facts: Sequence[Fact]) -> Statement:
+    """Return a text as the statement of some facts."""
     sources = dict.fromkeys(source for fact in facts for source in fact.sources[:1])
     return Statement(text, tuple(fact.id for fact in facts), tuple(sources))

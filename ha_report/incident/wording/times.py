@@ -3,8 +3,9 @@
 from collections.abc import Callable
 
 from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.tolerances import ABOUT, CLOCKS, WIDEST_RANGE
-from ha_report.times import SECOND
+from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 
 Clock = Callable[[int], str]  # prints a time, with its date if the reader needs that
@@ -14,13 +15,20 @@ _MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
 _CLOSE = 1.25  # a length is "about" its middle if the most is within this factor of the least
 
 
+@per_incident
+def clock_of(incident: Incident) -> Clock:
+    """Return the clock that adds the date, unless all files are of the day of that time."""
+    days = {instant(time_us).astimezone(incident.zone).date() for time_us in incident.window_us if time_us}
+    return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
+
+
 def when(time: Bounds, clock: Clock) -> str:
     """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
     earliest_us, latest_us = time
     if latest_us is None:
         return "" if earliest_us is None else Phrase("after {time}", time=clock(earliest_us))
     if earliest_us is None:
-        return Phrase("by {time}", time=clock(latest_us))
+        return Phrase("at or before {time}", time=clock(latest_us))
     if latest_us - earliest_us <= CLOCKS:
         return Phrase("at {clock}", clock=clock(latest_us))
     if latest_us - earliest_us <= ABOUT:

@@ -1,0 +1,32 @@
+"""Joins the outages of resources that serve together: a service is interrupted while any part of it is down."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from ha_report.incident.facts.model import Fact, order_of
+from ha_report.incident.history.bounds import Bounds
+
+
+class Interruption(NamedTuple):
+    """Outages that overlap."""
+
+    outages: list[Fact]
+    whole: Fact  # the first of them, from the first begin to the last end
+
+
+def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
+    """Return the interruptions in order of time."""
+    runs: list[list[Fact]] = []
+    end_us = -1
+    for outage in sorted(outages, key=order_of):
+        if order_of(outage) > end_us:
+            runs.append([])
+        runs[-1].append(outage)
+        end_us = max(end_us, outage.span[1])
+    return [Interruption(run, _whole(run)) for run in runs]
+
+
+def _whole(outages: Sequence[Fact]) -> Fact:
+    first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))
+    earliest_us = min(outage.span[0] for outage in outages) or None
+    return first._replace(begin=Bounds(earliest_us, first.begin.latest_us), end=last.end)

@@ -1,0 +1,125 @@
+"""Chooses the begins and ends of facts that the story tells, and orders them.  What another step implies is left out."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.effects import TRANSFERS
+from ha_report.incident.facts.listing import facts_of, following
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.history.model import Cause
+from ha_report.incident.incident import Incident
+from ha_report.incident.tolerances import BRIEF_OUTAGE
+from ha_report.incident.wording.statements import told_time
+
+# Within one instant, causes stand before their effects.
+_ORDER = (
+    Kind.STANDBY, Kind.MAINTENANCE, Kind.CLEANED_UP, Kind.LINK_DOWN, Kind.SPLIT, Kind.ABSENT, Kind.NO_QUORUM, Kind.FAILED,
+    Kind.BANNED, Kind.HELD, Kind.DOWN, Kind.UNSEEN, Kind.DC, Kind.FENCING_REQUESTED, Kind.DEVICE_TRIED, Kind.FENCING_FAILED,
+    Kind.FENCED, Kind.FENCING_CONFIRMED, Kind.RAN, Kind.MOVED, Kind.RESTARTED, Kind.RAN_TWICE, Kind.PROMOTED,
+)  # fmt: skip
+_ALWAYS_TOLD = (
+    Kind.FAILED, Kind.RAN_TWICE, Kind.SPLIT, Kind.NO_QUORUM, Kind.FENCING_REQUESTED, Kind.FENCING_FAILED, Kind.FENCED,
+    Kind.FENCING_CONFIRMED,
+)  # fmt: skip
+_OFTEN_ROUTINE = (Kind.DEVICE_TRIED, Kind.CLEANED_UP, Kind.HELD, Kind.BANNED, Kind.DC)
+_STARTS = (Kind.RAN, *TRANSFERS)
+
+
+class FactBoundary(NamedTuple):
+    """The begin or the end of a fact."""
+
+    fact: Fact
+    is_end: bool = False
+
+    @property
+    def time(self) -> Bounds:
+        """When it was."""
+        return self.fact.end if self.is_end and self.fact.end else told_time(self.fact)
+
+
+def boundaries(incident: Incident) -> list[FactBoundary]:
+    """Return what the story tells in order of time, what has no time last."""
+    found = [
+        *map(FactBoundary, facts_of(incident, *_ALWAYS_TOLD)),
+        *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
+        *(each for each in _of_runs(incident) if serves(incident, each.fact.resource or "")),
+        *_of_nodes(incident),
+        *_of_modes(incident),
+    ]
+    failures = {
+        (fact.time_us, source.file): source.line for fact in facts_of(incident, Kind.FAILED) for source in fact.sources
+    }
+    return sorted(found, key=lambda each: _place(each, failures))
+
+
+def _place(boundary: FactBoundary, failures: dict[tuple[int | None, str], int]) -> tuple[int, int]:
+    """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
+    fact, time_us = boundary.fact, boundary.time.time_us
+    turn = _ORDER.index(fact.kind)
+    is_start = fact.kind in _STARTS and not boundary.is_end
+    if is_start and any(source.line < failures.get((time_us, source.file), 0) for source in fact.sources[:1]):
+        turn = _ORDER.index(Kind.FAILED) - 1
+    elif boundary.is_end and fact.kind in (Kind.RAN, Kind.PROMOTED) and fact.time_us != time_us:
+        turn = _ORDER.index(Kind.DOWN)
+    return END_OF_TIME if time_us is None else time_us, turn
+
+
+def _is_notable(fact: Fact) -> bool:
+    """Say whether a fact of the kinds that are often routine is worth a step."""
+    if fact.kind is Kind.DEVICE_TRIED:
+        return fact.how == "failed"
+    if fact.kind is Kind.CLEANED_UP:
+        return fact.follows is not None
+    if fact.kind is Kind.HELD:
+        return fact.how == "blocked" and fact.follows is not None
+    return fact.how != "constraint" and fact.begin.earliest_us is not None
+
+
+def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield moves and outages, and the starts and stops that are part of neither."""
+    transfers = facts_of(incident, *TRANSFERS)
+    outages = [fact for fact in facts_of(incident, Kind.DOWN, Kind.UNSEEN) if _is_own_step(incident, fact)]
+    yield from map(FactBoundary, (*transfers, *outages))
+    starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
+    stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
+    for run in facts_of(incident, Kind.RAN, Kind.PROMOTED):
+        if run.how == "started" and (run.kind is Kind.PROMOTED or (run.resource, run.node, run.begin) not in starts):
+            yield FactBoundary(run)
+        if run.end and run.end.latest_us and (run.resource, run.end.latest_us) not in stops:
+            yield FactBoundary(run, is_end=True)
+
+
+def _is_own_step(incident: Incident, outage: Fact) -> bool:
+    """Say whether the begin of an outage is told.  What may never have run did not go down, and a move tells a brief one."""
+    if outage.node is None or outage.time_us is None or outage.how in ("disabled", "removed"):
+        return False
+    if outage.kind is Kind.UNSEEN:
+        return outage.lasts and outage.how in (Cause.FAILURE.value, Cause.LOST_NODE.value)
+    return not following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
+
+
+def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield how nodes and links went and came back.  A fencing that ended a running node has its own step."""
+    for fact in facts_of(incident, Kind.ABSENT, Kind.LINK_DOWN, Kind.SPLIT):
+        is_fenced = fact.how == Onset.FENCED.value and following(incident, fact, Kind.FENCED)
+        is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
+        if not (fact.kind is Kind.SPLIT or is_fenced or is_unseen):
+            yield FactBoundary(fact)
+        if fact.end and fact.end.latest_us and not is_unseen:
+            yield FactBoundary(fact, is_end=True)
+
+
+def _of_modes(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
+    changed = {fact.time_us for fact in facts_of(incident, Kind.CHANGED)}
+    statuses = {snapshot.file for snapshot in incident.snapshots}
+    for fact in facts_of(incident, Kind.STANDBY, Kind.MAINTENANCE):
+        is_logged = any(source.file not in statuses for source in fact.sources[:1])
+        if fact.time_us not in changed and (is_logged or fact.begin.earliest_us):
+            yield FactBoundary(fact)
+        if fact.end and fact.end.time_us not in changed:
+            yield FactBoundary(fact, is_end=True)

@@ -1,0 +1,77 @@
+"""The cause in a postmortem: stated once, and only as surely as the files prove it."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.finding import Aspect, Finding, Topic
+from ha_report.translation import Phrase
+from reports.finding_parts import without_clue
+from reports.postmortem.blocks import paragraph
+from reports.postmortem.subject import Subject
+from reports.report_data import Block
+
+MOST_DETAILS = 2  # sentences
+MOST_OTHER_CAUSES = 2
+
+
+def has_cause(finding: Finding | None) -> bool:
+    """Say whether a finding names a cause that is certain or likely."""
+    return finding is not None and not finding.claim.is_cause_unknown and finding.confidence != "possible"
+
+
+def cause_blocks(subject: Subject) -> Iterator[Block]:
+    """Yield the cause with what proves it; for an unknown one a single sentence, and the error of the failing program."""
+    finding = subject.origin or subject.finding
+    if finding is None or not has_cause(finding):
+        yield from paragraph([Phrase("The records do not establish the cause.")])
+        yield from _quotation(subject, "")
+        return
+    yield from paragraph([*_stated(finding), *_details(subject, finding)])
+    if not finding.claim.faulty:
+        yield from _quotation(subject, without_clue(finding.title))
+    for other in _other_causes(subject, finding)[:MOST_OTHER_CAUSES]:
+        yield from paragraph(_stated(other))
+
+
+def as_sentence(title: str) -> str:
+    """Return a title with a full stop, and without an added quotation."""
+    plain = without_clue(title)
+    return plain if plain.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=plain)
+
+
+def _stated(finding: Finding) -> Iterator[str]:
+    yield as_sentence(finding.title)
+    if finding.confidence != "certain":
+        yield Phrase("This is the most likely cause; the records do not prove it.")
+
+
+def _details(subject: Subject, finding: Finding) -> list[str]:
+    """Return what the files show of this cause.  A sentence without proof would fit any incident of its kind."""
+    parts = [*subject.parts(Aspect.CAUSE), *subject.parts(Aspect.DIFFERS)]
+    details = [part.sentence for part in parts if part.proof][:MOST_DETAILS]
+    changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
+    faulty = finding.claim.faulty
+    return [*details, *[change for change in changes if faulty and faulty in change][-1:]]
+
+
+def _quotation(subject: Subject, title: str) -> Iterator[Block]:
+    """Yield the deciding message, unless the title has it."""
+    for part in subject.parts(Aspect.SAID)[:1]:
+        if part.words and part.words not in title:
+            yield from paragraph([Phrase("The error message was:")])
+            yield Block("quotation", ((part.words,),))
+
+
+def _other_causes(subject: Subject, first: Finding) -> list[Finding]:
+    """Return the errors that explain other facts of the incident by another cause."""
+    unexplained = {fact.id for fact in subject.facts} - {*first.claim.facts}
+    found = {_reason(first): first}
+    for other in subject.report.findings:
+        is_specific = other.symptom or other.claim.faulty or other.claim.topic is not Topic.FAULT
+        is_part = other is subject.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
+        if is_part and other.severity == "error" and has_cause(other):
+            found.setdefault(_reason(other), other)
+    return list(found.values())[1:]
+
+
+def _reason(finding: Finding) -> tuple[str | None, ...]:
+    return finding.resource, finding.claim.faulty or finding.symptom or finding.rule
