@@ -227,7 +227,7 @@ def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iter
     for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
         recoveries = (recovery for recovery in state.recoveries if recovery.is_requested is is_requested)
         if found := {each.name: longest for each in recoveries if (longest := _longest_of(incident, each))}:
-            whole = max(found.values(), key=_least_length).whole
+            whole = max(found.values(), key=_likely_length).whole
             length, time = for_how_long(whole.length), clock_of(incident)(whole.time_us or 0)
             words = {"names": list_text(list(found)), "length": length, "time": time}
             if (
@@ -245,11 +245,12 @@ def _longest_of(incident: Incident, recovery: Recovery) -> Interruption | None:
     over = (fact for fact in of_services(incident, [recovery.name], Kind.DOWN) if fact.end and fact.begin.earliest_us)
     found = interruptions(fact for fact in over if fact.how not in ("disabled", "removed"))
     unplanned = [each for each in found if any(fact.how != "request" for fact in each.outages)]
-    return max(unplanned or found, key=_least_length, default=None)
+    return max(unplanned or found, key=_likely_length, default=None)
 
 
-def _least_length(interruption: Interruption) -> int:
-    return interruption.whole.length.earliest_us or 0
+def _likely_length(interruption: Interruption) -> int:
+    least_us, most_us = interruption.whole.length
+    return ((least_us or 0) + (most_us or least_us or 0)) // 2
 
 
 def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:

@@ -60,7 +60,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept: dict[int, Finding] = {}
 
     def add(found: Iterable[Finding]) -> None:
-        for finding in [as_of_now(incident, each) for each in found]:
+        for finding in [as_of_now(each) for each in found]:
             kept[len(claims)] = finding
             claims.append(finding)
 

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
-from ha_report.incident.facts.listing import facts_of
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.step import Step
-from ha_report.incident.wording.statements import Statement, alike, began, ended, service_interruption, stating, told
+from ha_report.incident.wording.statements import Statement, alike, began, service_interruption, stating, told
 from ha_report.incident.wording.times import clock_of
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -30,6 +30,8 @@ _OPEN_MATTERS = (
     Kind.STANDBY,
     Kind.MAINTENANCE,
 )
+_OF_RUNS = (Kind.RAN, Kind.PROMOTED, Kind.DOWN, *TRANSFERS)
+_MEASURES = (Kind.CHANGED, Kind.CLEANED_UP, Kind.FENCED, Kind.FENCING_CONFIRMED)
 _FENCING = Phrase("To fence a server is to force it off, so that another can safely take over.")
 _TERMS = {
     Kind.FENCED: _FENCING,
@@ -74,6 +76,8 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
         yield as_sentence(subject.report.verdict.sentence)
     if outages:
         yield service_interruption(incident, outages)
+    elif triggers and triggers[0].kind in _TRIGGERS:
+        yield from told(incident, [fact for fact in subject.of_kind(*OUTAGES, Kind.RAN_TWICE) if fact.lasts], None)[:1]
     running = impact.running_services(subject)
     is_whole = not (state.outages or state.hidden or state.resources_unknown or state.disabled or state.flapping)
     if running and state.has_status and is_whole:
@@ -110,31 +114,27 @@ def _timeline(subject: Subject, steps: Sequence[Step]) -> Iterator[Block]:
 
 def _done(subject: Subject, steps: Sequence[Step]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
-    lasting = {(run.resource, run.begin) for run in facts_of(subject.incident, Kind.RAN, Kind.PROMOTED) if run.lasts}
-    down = {fact.resource for fact in subject.of_kind(*OUTAGES) if fact.lasts}
-    for step in (step for step in steps if (step.time_us or 0) > (subject.onset_us or subject.end_us)):
-        last = step.facts[-1]
-        if last.kind in (Kind.CHANGED, Kind.CLEANED_UP, Kind.FENCED, Kind.FENCING_CONFIRMED):
+    later = [step for step in steps if (step.time_us or 0) > (subject.onset_us or subject.end_us)]
+    last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _OF_RUNS}
+    has_recovered = not any(fact.lasts for fact in subject.of_kind(*OUTAGES))
+    for step in later:
+        final = [fact._replace(follows=None) for fact in step.facts if last_steps.get(fact.resource) is step]
+        if step.facts[0].kind in _MEASURES:
             yield step.statement
-        elif step.kind == "back":
-            yield from filter(None, [ended(step.facts, None)])
-        elif last.resource not in down and (last in subject.facts or (last.resource, last.begin) in lasting):
-            if last.kind in (*TRANSFERS, Kind.RAN, Kind.PROMOTED):
-                yield began(subject.incident, [fact._replace(follows=None) for fact in step.facts], None)
+        elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
+            yield began(subject.incident, final, None)
 
 
 def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statement]:
-    """Yield what is still wrong when the files end."""
+    """Yield what is still wrong when the files end.  Of a service that is down, its bans go without saying."""
     incident, finding = subject.incident, subject.origin or subject.finding
-    down = [fact for fact in impact.outages(subject) if fact.lasts]
-    names = {fact.resource for fact in down}
-    others = [
-        fact
-        for fact in subject.of_kind(Kind.NOT_PROMOTED, Kind.RAN_TWICE, Kind.BANNED, Kind.HELD)
-        if fact.resource not in names
-    ]
-    lasting = [fact for fact in (*down, *others, *facts_of(incident, *_OPEN_MATTERS)) if fact.lasts]
-    yield from told(incident, lasting, None)
+    troubles = lasting_of_services(incident, sorted(subject.resources), *OUTAGES, Kind.RAN_TWICE)
+    troubles = [fact for fact in troubles if fact.how not in ("disabled", "removed")]
+    running = subject.resources - {fact.resource for fact in troubles}
+    bans = [fact for fact in subject.of_kind(Kind.BANNED) if fact.lasts and fact.resource in running]
+    holds = lasting_of_services(incident, sorted(subject.resources), Kind.HELD)
+    certain = [fact for fact in troubles if fact.kind is not Kind.UNSEEN]
+    yield from told(incident, [*certain, *holds, *bans, *lasting(incident, *_OPEN_MATTERS)], None)
     was_changed = any(step.facts[0].kind is Kind.CHANGED and subject.covers(step.time_us) for step in steps)
-    if finding and finding.severity == "error" and has_cause(finding) and not (finding.claim.over_us or was_changed):
+    if (troubles or bans) and has_cause(finding) and not was_changed:
         yield Phrase("The records do not show that the cause has been corrected.")

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
-from reports.finding_parts import without_clue
+from reports.finding_parts import reworded, without_clue
 from reports.postmortem.blocks import paragraph
 from reports.postmortem.subject import Subject
 from reports.report_data import Block
@@ -39,15 +39,23 @@ def as_sentence(title: str) -> str:
 
 
 def _stated(finding: Finding) -> Iterator[str]:
-    yield as_sentence(finding.title)
+    yield as_sentence(reworded(_without_end(finding), "failed its monitor", Phrase("failed a health check")))
     if finding.confidence != "certain":
         yield Phrase("This is the most likely cause; the records do not prove it.")
+
+
+def _without_end(finding: Finding) -> str:
+    """Return a title without its last part, which says by when the trouble was over."""
+    title = finding.title
+    if finding.claim.over_us is not None and isinstance(title, Phrase) and title.parts:
+        return title.parts[0]
+    return title
 
 
 def _details(subject: Subject, finding: Finding) -> list[str]:
     """Return what the files show of this cause.  A sentence without proof would fit any incident of its kind."""
     parts = [*subject.parts(Aspect.CAUSE), *subject.parts(Aspect.DIFFERS)]
-    details = [part.sentence for part in parts if part.proof][:MOST_DETAILS]
+    details = [part.sentence for part in parts if part.proof and finding.confidence == "certain"][:MOST_DETAILS]
     changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
     faulty = finding.claim.faulty
     return [*details, *[change for change in changes if faulty and faulty in change][-1:]]

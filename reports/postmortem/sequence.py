@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.incident.changes.change import COMMAND, OF_CONFIGURATION
 from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.facts.at_the_end import lasting
 from ha_report.incident.facts.effects import FENCING_RESULTS
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.finding import Aspect
@@ -11,7 +12,8 @@ from ha_report.incident.story.step import Step
 from ha_report.incident.tolerances import BRIEF_OUTAGE
 from reports.postmortem.subject import Subject
 
-_INTERNAL = (Kind.DC, Kind.BANNED, Kind.DEVICE_TRIED)
+_INTERNAL = (Kind.DC, Kind.BANNED, Kind.DEVICE_TRIED, Kind.UNSEEN)
+_DECISIONS = (Kind.CHANGED, Kind.STANDBY)
 _OF_WHOLE_CLUSTER = (Kind.ABSENT, Kind.SPLIT, Kind.NO_QUORUM, Kind.STANDBY, Kind.MAINTENANCE, *FENCING_RESULTS)
 
 
@@ -30,14 +32,17 @@ def relevant_steps(subject: Subject, story: Sequence[Step]) -> list[Step]:
 
 
 def _triggers(subject: Subject, story: Sequence[Step]) -> list[Step]:
-    """Return the last change that the explanation names, and the request that stopped a service."""
+    """Return the last change that the explanation names, the request that stopped a service, and what left it no node."""
     named = {(line.file, line.line) for part in subject.parts(Aspect.CHANGED) for line in part.proof}
     onset_us = subject.onset_us or subject.end_us
-    changes = [step for step in story if step.kind in ("changed", "standby") and (step.time_us or 0) <= onset_us]
+    changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
     found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
     if any(outage.how == "request" for outage in subject.of_kind(Kind.DOWN)[:1]):
         requests = (step for step in changes if step.facts[0].how in (*OF_CONFIGURATION, "request"))
         found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
+    if any(outage.lasts for outage in subject.of_kind(Kind.DOWN)):
+        standby_times = {fact.time_us for fact in lasting(subject.incident, Kind.STANDBY)}
+        found += [step for step in changes if step.time_us in standby_times]
     return found
 
 

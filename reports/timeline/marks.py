@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_at, events_of, file_rank
+from ha_report.incident.facts.effects import is_recovery
 from ha_report.incident.facts.listing import facts_of
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.facts.of_failures import failed_facts
@@ -119,7 +120,7 @@ def node_marks(incident: Incident) -> dict[str, list[Mark]]:
 
 def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
     yield _of_fact(incident, loss, "quorum-lost", evidence[:1])
-    if loss.end and loss.end.latest_us and (end := ended([loss], None)):
+    if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := ended([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 

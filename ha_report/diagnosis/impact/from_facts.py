@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, with_effects
+from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
 from ha_report.incident.facts.listing import fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -47,9 +47,13 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     clock = clock_of(incident)
     yield from (recurred(same, clock) for same in _repeated(causes))
     yield from told(incident, _past(effects, {fact.id for fact in causes}), clock)
-    yield from filter(None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER))
+    yield from filter(
+        None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER and is_recovery(incident, fact))
+    )
     present = [fact for fact in effects if fact.lasts]
     present += [fact for name in subjects for fact in _state_of(incident, name, effects)]
+    held = {(fact.resource, fact.node) for fact in present if fact.kind is Kind.HELD}
+    present = [fact for fact in present if fact.kind is not Kind.BANNED or (fact.resource, fact.node) not in held]
     if any(fact.kind is Kind.DOWN for fact in present):
         present += _unavailable_nodes(incident)
     yield from told(incident, sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES), clock)
@@ -80,7 +84,7 @@ def _matter(fact: Fact) -> tuple[object, ...]:
 def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
     """Yield the effects that are over.  The title tells the causes, and a fencing that its node went down."""
     for fact in effects:
-        if not fact.lasts and fact.id not in causes and fact.kind not in (Kind.ABSENT, Kind.BANNED):
+        if not fact.lasts and fact.id not in causes and fact.kind not in (Kind.ABSENT, Kind.BANNED, Kind.HELD):
             yield fact
 
 

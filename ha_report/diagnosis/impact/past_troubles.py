@@ -14,7 +14,7 @@ _STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interr
 _RESTARTS = when_used(r" (?:--)?restart\b")
 
 
-def as_of_now(incident: Incident, finding: Finding) -> Finding:
+def as_of_now(finding: Finding) -> Finding:
     """Return a finding as it holds when the files end."""
     end_us = finding.claim.over_us
     if end_us is None:

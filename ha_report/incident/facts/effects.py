@@ -11,7 +11,7 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.tolerances import CLOCKS, LINKS_FIRST, LONGEST_STOP
+from ha_report.incident.tolerances import CLOCKS, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
 
 OUTAGES = (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
 TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
@@ -29,6 +29,20 @@ def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
                 found[effect.id] = effect
                 queue.append(effect)
     return sorted(queue, key=order_of)
+
+
+def is_recovery(incident: Incident, fact: Fact) -> bool:
+    """Say whether a fact has ended for the better: a split or a broken link also ends when a node goes down."""
+    if fact.end is None or fact.end.latest_us is None:
+        return False
+    if fact.kind is Kind.ABSENT:
+        return True
+    nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
+    span = (fact.end.earliest_us or fact.end.latest_us) - CLOCKS, fact.end.latest_us + CLOCKS
+    gone = during(incident, span, Kind.ABSENT, Kind.FENCED)
+    return not any(
+        each.node in nodes and (order_of(each) >= span[0] or each.span[1] > span[1] + NEW_MEMBERSHIP) for each in gone
+    )
 
 
 def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:

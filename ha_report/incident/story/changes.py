@@ -4,14 +4,16 @@ from collections.abc import Iterator, Sequence
 from heapq import merge
 from typing import NamedTuple
 
-from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change
+from ha_report.incident.changes.change import COMMAND, FILE, OF_CONFIGURATION, PACKAGE, Change, attributed
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.facts.listing import during
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.facts.of_people import change_facts
+from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
+from ha_report.incident.tolerances import ABOUT
 from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -38,13 +40,25 @@ def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
 @per_incident
 def change_steps(incident: Incident) -> list[Step]:
     """Return the steps of the changes in order of time."""
+    batches = _batches(changes_of(incident))
+    single = [change for batch in batches if len(batch.changes) <= _MOST_APART for change in batch.changes]
+    summed = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MOST_APART)
     found = [
-        Step(changes[0].time_us, "changed", facts, stating(sentence, facts))
-        for batch in _batches(changes_of(incident))
-        for changes, sentence in _sentences(batch)
+        Step(changes[0].time_us, "changed", facts, stating(_with_time(changes[0], sentence), facts))
+        for changes, sentence in (*_across_nodes(single), *summed)
         if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
     ]
     return sorted(found, key=lambda step: step.time_us or 0)
+
+
+def _across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
+    """Yield each change with its sentence; the same change on several nodes at one time has one."""
+    for same in grouped(
+        changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
+    ).values():
+        for run in in_runs(same, lambda run, change: abs(change.time_us - run[0].time_us) <= ABOUT):
+            nodes = listed(change.node for change in run if change.node)
+            yield run, attributed(run[0], nodes) if run[1:] else run[0].sentence
 
 
 def _facts(incident: Incident, change: Change) -> list[Fact]:
@@ -71,11 +85,8 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     return batches
 
 
-def _sentences(batch: _Batch) -> Iterator[tuple[list[Change], Phrase]]:
+def _summary(batch: _Batch) -> Phrase:
     first = batch.changes[0]
-    if len(batch.changes) <= _MOST_APART:
-        yield from (([change], _with_time(change, change.sentence)) for change in batch.changes)
-        return
     names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
     named = listed(names)
     if len(names) > _MOST_NAMED:
@@ -88,7 +99,7 @@ def _sentences(batch: _Batch) -> Iterator[tuple[list[Change], Phrase]]:
         what = Phrase("The files {names} were changed on {node}", **words)
     else:
         what = Phrase("{user|Someone} changed the configuration of {names}", **words)
-    yield batch.changes, _with_time(first, what)
+    return what
 
 
 def _with_time(change: Change, sentence: Phrase) -> Phrase:

@@ -5,14 +5,14 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.effects import TRANSFERS
+from ha_report.incident.facts.effects import TRANSFERS, is_recovery
 from ha_report.incident.facts.listing import facts_of, following
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.history.model import Cause
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import BRIEF_OUTAGE
+from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import told_time
 
 # Within one instant, causes stand before their effects.
@@ -85,6 +85,7 @@ def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
     outages = [fact for fact in facts_of(incident, Kind.DOWN, Kind.UNSEEN) if _is_own_step(incident, fact)]
     yield from map(FactBoundary, (*transfers, *outages))
     starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
+    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, Kind.RAN_TWICE)}
     stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
     for run in facts_of(incident, Kind.RAN, Kind.PROMOTED):
         if run.how == "started" and (run.kind is Kind.PROMOTED or (run.resource, run.node, run.begin) not in starts):
@@ -105,11 +106,13 @@ def _is_own_step(incident: Incident, outage: Fact) -> bool:
 def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
     """Yield how nodes and links went and came back.  A fencing that ended a running node has its own step."""
     for fact in facts_of(incident, Kind.ABSENT, Kind.LINK_DOWN, Kind.SPLIT):
+        if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
+            continue  # corosync formed two memberships in a row
         is_fenced = fact.how == Onset.FENCED.value and following(incident, fact, Kind.FENCED)
         is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
         if not (fact.kind is Kind.SPLIT or is_fenced or is_unseen):
             yield FactBoundary(fact)
-        if fact.end and fact.end.latest_us and not is_unseen:
+        if is_recovery(incident, fact) and not is_unseen:
             yield FactBoundary(fact, is_end=True)
 
 

@@ -156,8 +156,10 @@ ENDED: dict[Kind, Wording] = {
     Kind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
     Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
     Kind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
-    Kind.NO_QUORUM: lambda slots: Phrase("The time without quorum ended {when|}", **slots.words),
-    Kind.SPLIT: lambda slots: Phrase("The split ended {when|}", **slots.words),
+    Kind.NO_QUORUM: lambda slots: Phrase(
+        "{nodes} regained quorum {when|}", nodes=listed(slots.fact.others), **slots.words
+    ),
+    Kind.SPLIT: lambda slots: Phrase("The nodes regained contact {when|}", **slots.words),
 }
 HOLDS: dict[Kind, Wording] = {
     Kind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
