@@ -33,6 +33,7 @@ _KINDS = {
     "unsure": (Kind.UNSEEN,),
 }
 
+UNKNOWN_STATE = Phrase("Current state not known")
 NOTHING_FAILED = Phrase("nothing failed in this period")
 NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
 
@@ -149,7 +150,7 @@ def calm_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Ite
     if state.has_trouble:
         return
     if is_state_unknown(state):
-        yield AnswerPart("doubtful", Phrase("Current state not known"), None)
+        yield AnswerPart("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip

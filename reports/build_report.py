@@ -21,6 +21,7 @@ from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
 from reports.event_rows import change_rows, quoted_rows, table_of
 from reports.excerpts import excerpt_of, story_step
+from reports.kernel_lines import kernel_lines
 from reports.node_cards import node_cards
 from reports.proof_lines import proofs_of
 from reports.report_data import Excerpt, Placement, Report, Timeline
@@ -62,6 +63,7 @@ def build_report(
     report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
     report.older = older_failures(incident, findings, report.verdict)
     report.differences = tuple(differences_of(incident, findings))
+    report.kernel_lines = kernel_lines(incident, report.verdict.finding)
     report.postmortem = postmortem_of(incident, report, told)
     return in_original_lines(report, incident.line_maps)
 

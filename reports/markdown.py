@@ -39,6 +39,7 @@ def render(report: Report, language: str = "en") -> str:
     chart, changes, story = gantt(report, say), evidence.changes(report, say), details.story(report, say)
     sections = [
         evidence.evidence(report, say),
+        evidence.kernel(report, say),
         evidence.differences(report, say),
         changes,
         evidence.configuration(report, say),
@@ -101,6 +102,8 @@ def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[li
     found = report.verdict
     if found.finding:
         yield [certainty(found.finding, say), ""]
+    if agents := evidence.agents(report):
+        yield [prose(agents, say), ""]
     yield from parts(found, say, printed)
     if deciding := evidence.deciding_files(report):
         yield [prose(deciding, say), ""]

@@ -4,13 +4,14 @@ from collections.abc import Collection, Iterator
 from itertools import groupby
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.model import Evidence, base_name
 from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.differences_table import differences_table
-from reports.formatting import clock_text, common_day
+from reports.formatting import clock_text, common_day, list_text
 from reports.language import Language
 from reports.markdown_finding import proof, prose
 from reports.markdown_text import Section, code, escaped, fenced, shortened, table
@@ -19,6 +20,7 @@ from reports.report_data import Report, Setting
 MOST_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
 MOST_CHANGES = 10
+MOST_AGENTS = 10
 NEAR_US = 60 * SECOND  # a log that ends this shortly before a failure covers it
 _ROUTINE = when_used(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
 _HOLDERS = ("group", "clone", "master", "bundle")
@@ -43,6 +45,34 @@ def evidence(report: Report, say: Language) -> Section:
             printed.update(each[:2] for each in passage)
             pieces.append("\n".join(_passage(line, passage, places) if passage[1:] else proof([line], LONGEST_LINE)))
     return Section(say("Proof") if verdict.finding else say("Log lines about it"), pieces, weight=4)
+
+
+def kernel(report: Report, say: Language) -> Section:
+    """Return what the kernel logged just before the failure, unless the proof has it; the latest line first."""
+    lines = [line for line in reversed(report.kernel_lines) if line not in report.verdict.evidence]
+    pieces = ["\n".join(proof([line], LONGEST_NEIGHBOUR)) for line in lines]
+    return Section(say("The kernel just before"), pieces, weight=2)
+
+
+def agents(report: Report) -> str | None:
+    """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
+    known = {base_name(row.id): row.agent for row in report.resources if row.agent}
+    known |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
+    known |= {
+        base_name(group.first.resource): group.first.agent for group in report.failure_groups if group.first.agent
+    }
+    failed = [
+        *(finding.resource for finding in report.findings if finding.severity == "error"),
+        *(fact.detail for fact, _ in report.facts if fact.kind is Kind.DEVICE_TRIED and fact.how == "failed"),
+        *(group.first.resource for group in report.failure_groups),
+    ]
+    names = dict.fromkeys(base_name(name) for name in failed if name)
+    pairs = [f"{name} ({known[name]})" for name in names if name in known]
+    return (
+        Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MOST_AGENTS))
+        if pairs
+        else None
+    )
 
 
 def _around(report: Report, line: Evidence) -> list[Evidence]:

@@ -202,6 +202,7 @@ class Report(Summary):
     left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[Difference, ...] = ()  # between the nodes, the relevant first
+    kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
     postmortem: Postmortem | None = None
 
     @property

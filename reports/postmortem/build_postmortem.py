@@ -20,6 +20,8 @@ from reports.postmortem.subject import Subject
 from reports.report_data import Block, Postmortem, Report
 
 MOST_LINES = 14  # of the timeline
+UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
+UNKNOWN_REPAIR = Phrase("The records do not show that the cause has been corrected.")
 _TRIGGERS = (Kind.FAILED, Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN, Kind.FENCING_FAILED)
 _OPEN_MATTERS = (
     Kind.ABSENT,
@@ -95,7 +97,7 @@ def _impact(subject: Subject) -> Sequence[str | Statement]:
         return statements
     if impact.is_uninterrupted(subject):
         return [stating(Phrase("No service was interrupted"), impact.running_services(subject))]
-    return [Phrase("The records do not show whether users were affected.")]
+    return [UNKNOWN_IMPACT]
 
 
 def _timeline(subject: Subject, steps: Sequence[Step]) -> Iterator[Block]:
@@ -137,4 +139,4 @@ def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statem
     yield from told(incident, [*certain, *holds, *bans, *lasting(incident, *_OPEN_MATTERS)], None)
     was_changed = any(step.facts[0].kind is Kind.CHANGED and subject.covers(step.time_us) for step in steps)
     if (troubles or bans) and has_cause(finding) and not was_changed:
-        yield Phrase("The records do not show that the cause has been corrected.")
+        yield UNKNOWN_REPAIR

@@ -14,6 +14,7 @@ from reports import json_report
 from reports.build_report import build_report
 from tests.conftest import ROOT, SHARED
 from tests.incident.outputs_agree import disagreements, full_report
+from tests.incident.told_facts import without_facts
 from tests.rules.safe_commands import harms_of_report
 
 pytestmark = [pytest.mark.long, pytest.mark.field]
@@ -41,6 +42,7 @@ def examined(name, options):
             differing = list(disagreements(incident, report)) if is_pasted else []
     except UserError:
         return scorer()["NO_REPORT"], [], []
+    assert without_facts(report) == []
     assert report.verdict.finding in (None, *report.findings[:1])
     return json.loads(json.dumps(json_report.without_events(report))), harms, differing
 

@@ -14,14 +14,14 @@ import pytest
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.incident.finding import Aspect
+from ha_report.incident.facts.listing import fact_with_id
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
-from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.service_state import down_resources
-from reports.postmortem import as_markdown
 from tests.diagnosis.healing import recovery_of
 from tests.diagnosis.test_unrelated_lines import FIELD, folder_of
 from tests.incident.outputs_agree import disagreements, full_report
+from tests.incident.told_facts import without_facts
 from tests.known_failures import listed_in, marks_for
 from tests.rules import small_cases
 from tests.rules.incidents import incident_of, set_date
@@ -32,18 +32,12 @@ SHARE = 1 if os.environ.get("HA_REPORT_ALL_CASES") else 0.06  # of the cases
 KNOWN = listed_in("untrue_of_the_present.txt")
 UNHEALABLE = set((Path(__file__).parent.parent / "data/cannot_be_healed.txt").read_text().splitlines()[1:])
 NAMES = [*small_cases.NAMES, *(name for name, case in FIELD.items() if not any(case.glob("*.tar*")))]
-LASTING = re.compile(
-    r"\b(?:is|are) (?:still )?(?:banned|blocked|down|offline|stopped|waiting|not (?:running|started|responding))\b"
-    r"|may still be running|stays UNCLEAN|has not come back|does not start|cannot be recovered"
-)
 DRASTIC = ("destroys", "powers off")
 STOPS_OR_CLEANS_UP = re.compile(
     r"--cleanup|crm_resource -C|(?:resource|cluster) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
     r"|systemctl (?:stop|restart|disable --now)"
 )
-SUPPOSITION = re.compile(r"\b(?:If no|While|[Nn]othing is waiting|a node that is down)\b[^.]*")
-OF_CONSTRAINTS = "because of constraints"  # which a recovery does not remove
-NAME = r"(?<![\w.-])([\w.-]*\w)"
+HEALTHY = (Kind.RAN, Kind.PROMOTED, Kind.MEMBER, Kind.DC)
 
 
 def cases(test):
@@ -53,15 +47,14 @@ def cases(test):
             yield pytest.param(name, id=name, marks=marks_for(f"{test} {name}", KNOWN))
 
 
-def told_as_lasting(finding):
-    """Yield the sentences in the present tense, and the commands that stop, fence or clean up.
-
-    The title of a finding that is marked as over may name its cause in the present tense.
-    """
-    impact = [part.sentence for part in finding.parts if part.aspect is Aspect.IMPACT]
-    warnings = [step for step in finding.remedy if "may still be running" in step]
-    title = [finding.title] if finding.claim.over_us is None and OF_CONSTRAINTS not in finding.title else []
-    yield from (str(text) for text in (*title, *impact, *warnings) if LASTING.search(SUPPOSITION.sub("", text)))
+def told_as_lasting(incident, finding):
+    """Yield the troubles that a finding tells and that have not ended, and the commands that stop, fence or clean up."""
+    facts = (fact_with_id(incident, fact_id) for part in finding.parts for fact_id in part.facts)
+    # A recovery does not change the configuration.
+    troubles = (
+        fact for fact in facts if fact.kind not in HEALTHY and fact.how not in ("constraint", "disabled", "removed")
+    )
+    yield from (fact.id for fact in troubles if fact.lasts)
     commands = (step for step in finding.remedy if isinstance(step, Command))
     yield from (str(command) for command in commands if command.effect in DRASTIC or STOPS_OR_CLEANS_UP.search(command))
 
@@ -81,32 +74,22 @@ def test_nothing_lasts_once_the_incident_is_healed(name):
         set_date(folder)
         with incident_of(folder) as incident:
             findings = [finding for finding in findings_of(incident) if not finding.claim.is_about_future]
-            lasting = [f"{each.rule}: {text}" for each in findings for text in told_as_lasting(each)]
+            lasting = [f"{each.rule}: {text}" for each in findings for text in told_as_lasting(incident, each)]
             lasting += [f"{name} is down" for name in down_resources(incident)]
     assert not lasting, "; ".join(lasting)
 
 
-def contradictions(incident, text):
-    """Yield the sentences on the end of the files of which the history has the opposite."""
-    history = history_of(incident)
-
-    def places(name):
-        return whereabouts(incident, name)
-
+def contradictions(incident, report):
+    """Yield the lasting facts of which the history has the opposite."""
     is_false = {
-        rf"{NAME} (?:is not running anywhere|is not started|is down|was still down)\b": lambda name: (
-            is_down_now(incident, name) is False
-        ),
-        rf"{NAME} runs on {NAME}": lambda name, node: node in places(name).stopped,
-        rf"{NAME} may still be running on {NAME}": lambda name, node: (
-            node in (*places(name).stopped, *places(name).running)
-        ),
-        rf"{NAME} (?:is offline|stays UNCLEAN|was out of the cluster)\b": lambda node: is_node_up(incident, node),
-        rf"{NAME} (?:is online|is a member of the cluster)\b(?!,)": lambda node: is_node_up(incident, node) is False,
-        r"reported no service as down()": lambda _: down_resources(incident) & history.periods.keys(),
+        Kind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
+        Kind.RAN: lambda fact: fact.node in whereabouts(incident, fact.resource).stopped,
+        Kind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
+        Kind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
     }
-    for pattern, test in is_false.items():
-        yield from (match[0] for match in re.finditer(pattern, SUPPOSITION.sub("", text)) if test(*match.groups()))
+    yield from (
+        text for fact, text in report.facts if fact.lasts and fact.kind in is_false and is_false[fact.kind](fact)
+    )
 
 
 @pytest.mark.parametrize("name", list(cases("agree")))
@@ -114,9 +97,7 @@ def test_every_output_agrees_with_the_history(name):
     try:
         with folder_of(name) as folder, incident_of(folder) as incident:
             report = full_report(incident, findings_of(incident))
-            texts = [text for each in report.findings for text in (each.title, each.cause, *each.remedy[:1])]
-            texts += [*(step.sentence for step in report.story), as_markdown.render(report)]
-            found = [*disagreements(incident, report), *contradictions(incident, "\n".join(texts))]
+            found = [*disagreements(incident, report), *contradictions(incident, report), *without_facts(report)]
     except UserError:
         pytest.skip("nothing in the case can be read")
     assert not found, "; ".join(found)

@@ -24,13 +24,14 @@ def disagreements(incident, report):
     broken_groups |= {parent.id for name in not_running for parent in parents_of(incident, name)}
     running = {name for name in history_of(incident).periods if is_down_now(incident, name) is False}
     first_line = " ".join(part.whole for part in report.answer)
+    facts = {fact.id: fact for fact, _ in report.facts}
     claims = {
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
         "the list of resources has running": {row["id"] for row in data["resources"] if row["node"] and row["role"] != "Stopped"} & down,
         "placement has running": {stay["resource"] for stay in data["placement"] if stay["to"] is None} & down,
         "downtime has down": {gap["resource"] for gap in data["downtime"] if gap["to"] is None} & running,
         "why has running": {entry["resource"] for entry in data["why"] if entry["verdict"] == "runs"} & down,
-        "the story has down": {step.sentence.words.get("resource") for step in report.story if step.kind.endswith("for-good")} - down,
+        "the story has down": {facts[name].resource for step in report.story if step.kind == "down-for-good" for name in step.facts} - down,
         "the timeline has down": last_bars(report, "down") - not_running - broken_groups,
         "the timeline has running": last_bars(report, "started") & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
     }  # fmt: skip

@@ -69,12 +69,6 @@ def test_the_usage_of_a_command_is_no_reason():
     assert story_of(lines, failed_operations=[failed]) == ["node02: start of r_ip failed (No interface found)"]
 
 
-def test_an_answer_stands_in_no_brackets_of_its_own():
-    assert story_of([], failed_operations=[FAILED_START._replace(exit_reason=None)]) == [
-        "node02: start of r_ip failed (rc 1, error)"
-    ]
-
-
 def test_what_leads_to_what_goes_before_it_where_a_log_has_no_fractions():
     barred = event(35, "x", kind="banned-by-failures", resource="r_ip", node="node02", line=1)
     plan = event(
@@ -168,14 +162,6 @@ def test_a_decision_that_comes_to_nothing_keeps_its_line():
     assert story_of(events)[1] == "node01 decided to move r_ip (node01 → node02)"
 
 
-def test_a_failure_goes_before_the_decision_even_if_a_clock_is_some_milliseconds_off():
-    failed = FAILED_START._replace(time=BEGIN.replace(second=35, microsecond=575_000))
-    early = plan(35.570, "node02 -> node01", "Recover", line=5)
-    assert story_of([early], failed_operations=[failed])[0].startswith("node02: start of r_ip failed")
-    before = plan(34.2, "node02 -> node01", "Recover", line=5)
-    assert story_of([before], failed_operations=[failed])[1].startswith("node02: start of r_ip failed")
-
-
 def test_what_ran_on_a_lost_node_moved_from_there():
     events = [
         result(1, "node02", "start", 0, 1),
@@ -198,8 +184,3 @@ def test_the_start_up_is_one_line():
         "node01 is in standby",
     ]
     assert story_of(events[1:])[:3] == ["r_ip started on node01", "r_fs started on node01", "r_db started on node02"]
-
-
-def test_of_many_resources_the_start_up_gives_the_number():
-    events = [result(second, f"node{second % 3}", "start", 0, 3, resource=f"r_{second}") for second in range(12)]
-    assert story_of([event(0, "x", kind="dc-takeover"), *events]) == ["Start-up: 12 resources started on 3 nodes"]

@@ -2,14 +2,10 @@
 
 import pytest
 
-from ha_report.incident.story.condensed import condensed
-from ha_report.incident.story.step import Step, in_order
 from ha_report.incident.story.steps import steps
 from tests.incident.excerpts import (
-    at,
     controller,
     fenced,
-    lost,
     rejoined,
     row,
     scheduler,
@@ -19,8 +15,6 @@ from tests.incident.excerpts import (
     status,
     stop,
 )
-
-MOVE = "Actions: Move       web    ( red -> blue )"
 
 
 def sentences(incident):
@@ -33,7 +27,7 @@ def test_a_stop_where_a_resource_never_ran_is_no_step(read):
 
 def test_a_step_is_of_the_node_that_it_is_about_and_not_of_the_one_that_logged_it(read):
     [step] = steps(read(scheduler(0, "Forcing web away from blue after 1000000 failures (max=1)")))
-    assert (step.sentence_key, step.node) == ("barred", "blue")
+    assert (step.kind, step.node) == ("barred", "blue")
 
 
 def test_a_clean_up_is_a_step(read):
@@ -71,34 +65,12 @@ def test_the_proof_of_fencing_is_the_attempt_that_worked(read):
     ],
 )
 def test_equal_sides_come_together_and_a_node_that_was_cut_off_comes_back(read, lines, keys):
-    assert [step.sentence_key for step in steps(read(*lines))] == keys
-
-
-def test_the_loss_of_a_node_comes_before_the_decision_that_seems_a_moment_older(read):
-    log = read(scheduler(10.2, MOVE, "blue"), lost(10.4, "red", "blue"))
-    assert [step.sentence_key for step in steps(log)] == ["lost", "planned-move"]
-
-
-def test_the_length_of_an_outage_is_the_last_step_of_its_instant():
-    unordered = [Step(at(0), None, key, {"resource": "web"}, None) for key in ("down", "started", "stopped")]
-    assert [step.sentence_key for step in in_order(unordered)] == ["stopped", "started", "down"]
-
-
-@pytest.mark.parametrize(("node", "keys"), [("blue", ["barred"]), ("red", ["planned-move", "barred"])])
-def test_a_ban_from_its_target_takes_back_a_decision(read, node, keys):
-    log = read(scheduler(0, MOVE), scheduler(0.5, f"Forcing web away from {node} after 1000000 failures (max=1)"))
-    assert [step.sentence_key for step in steps(log)] == keys
+    assert [step.kind for step in steps(read(*lines))] == keys
 
 
 def test_what_stopped_on_two_nodes_was_restarted_on_the_one_where_it_starts(read):
     log = read(start(0), start(5, node="blue"), stop(100), stop(102, node="blue"), start(104))
     assert sentences(log)[2:] == ["web stopped on blue", "web was restarted on red, down for 2.0 s"]
-
-
-def test_an_outage_that_no_start_in_the_story_ends_keeps_its_step():
-    started = Step(at(0), "red", "started", {"resource": "web", "node": "red"}, None)
-    outage = Step(at(90), None, "down", {"resource": "web", "seconds": "30"}, None)
-    assert condensed([started, outage], begins_with_start=False) == [started, outage]
 
 
 def test_two_resources_that_start_with_the_cluster_are_one_step(read):

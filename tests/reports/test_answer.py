@@ -4,7 +4,6 @@ import ast
 import dataclasses
 import inspect
 import re
-from datetime import timezone
 
 import pytest
 
@@ -13,10 +12,10 @@ from ha_report.incident.history.service_state import Outage, Recovery, ServiceSt
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.incident.wording.times import duration_text
 from reports import markdown, terminal
-from reports.answer import Clock, answer_of
+from reports.answer import answer_of
 from reports.build_report import build_report
 from reports.html.page import render
-from tests.reports.incidents import BEGIN, BEGIN_US, NO_ROUTE, VERSION, event, incident, log, nic_none
+from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, incident, log, nic_none
 
 SECOND = 1_000_000
 CALM = ServiceState(
@@ -36,8 +35,8 @@ def shown(has_failures=False, **changes):
     return [
         part.whole
         for part in answer_of(
+            incident([]),
             CALM._replace(**changes),
-            Clock((BEGIN, BEGIN), timezone.utc),
             has_failures=has_failures,
         )
     ]

@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from reports.event_rows import event_table
-from reports.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, shortened_story
+from reports.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, key_steps, shortened_story
 from reports.report_data import StoryStep
 from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
@@ -89,3 +89,13 @@ def test_what_fails_over_and_over_leaves_room_for_another_failure():
 def test_every_step_is_in_one_part():
     story = [step(minute, "error" if minute % 7 == 0 else "notice", f"step {minute}") for minute in range(60)]
     assert [step_ for part in shortened_story(story, 10) for step_ in part.steps] == story
+
+
+def test_a_story_that_is_cut_keeps_the_latest_failure_its_fencing_and_the_last_step():
+    kinds = ("failed", "dc", "lost", "no-quorum", "fenced", "changed", "moved", "back", "dc")
+    grave = ("failed", "lost", "no-quorum")
+    story = [
+        step(60 if number else 0, "error" if kind in grave else "notice", kind)._replace(kind=kind)
+        for number, kind in enumerate(kinds)
+    ]
+    assert [each.kind for each in key_steps(story, 3)] == ["lost", "fenced", "back"]

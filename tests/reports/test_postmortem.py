@@ -7,17 +7,13 @@ from pathlib import Path
 import pytest
 
 from ha_report import demo
-from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.finding import Claim
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
-from reports.postmortem.build_postmortem import terms_in
-from reports.postmortem.sequence import MOST_LINES
+from reports.postmortem.build_postmortem import MOST_LINES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
-from tests.rules.small_cases import folder_of
 
 CONFIGURATION = """\
 node 1: node01
@@ -59,7 +55,7 @@ EXPIRED = (
 
 def report_of(source):
     with read_incident((str(source),), None, lambda *_: None) as (incident, _):
-        return build_report(incident, findings_of(incident), version=VERSION, checker=faults_in)
+        return build_report(incident, findings_of(incident), version=VERSION)
 
 
 @pytest.fixture
@@ -75,92 +71,9 @@ def sections(tmp_path):
     return read
 
 
-def postmortem_on(case):
-    with folder_of(case) as folder:
-        return render(report_of(folder))
-
-
-def test_a_failover_has_its_downtime_its_sequence_and_no_invented_cause(sections):
-    found = sections(FAILOVER)
-    assert "| web | 02:10:00 | 02:11:05 | 6 s in 2 interruptions |" in found["Impact"]
-    assert re.findall(r"\| (\d\S+) \|", found["Sequence of events"]) == ["02:10:00", "02:10:04", "02:11:00", "02:11:05"]
-    assert found["Root cause"].strip().startswith("**To be completed: find the cause.")
-    assert found["title"].startswith("# Draft: ")
-    assert "No status" in found["Limits of the records"]
-
-
-@pytest.mark.parametrize(("lines", "is_factor"), [(FAILOVER, True), (EXPIRED, False)])
-def test_a_failed_check_of_the_audit_counts_only_where_the_history_shows_its_situation(sections, lines, is_factor):
-    found = sections(lines)
-    assert ("stonith-enabled=false" in found["Contributing factors"]) is is_factor
-    assert ("Set up fencing" in found["Actions to prevent a repeat"]) is is_factor
-
-
-@pytest.mark.parametrize(
-    ("more", "is_factor"), [("", True), ("rsc_defaults options: resource-stickiness=100\n", False)]
-)
-def test_a_second_move_is_put_down_to_stickiness_only_if_that_would_have_prevented_it(sections, more, is_factor):
-    found = sections(FAILOVER, f"{CONFIGURATION}location home web 50: node01\n{more}")
-    assert ("web prefers node01" in found["Contributing factors"]) is is_factor
-    assert ("`resource-stickiness`" in found["Actions to prevent a repeat"]) is is_factor
-
-
-def test_a_failure_has_the_whole_message_and_the_earlier_failure(sections):
-    found = sections(EXPIRED)
-    assert "web could not start on node01: the TLS certificate of the server has expired" in found["Summary"]
-    assert "verify error:num=10:certificate has expired`\n" in found["Root cause"]
-    assert "web had already failed once, at 2026-11-23 02:01:00." in found["Contributing factors"]
-    assert "02:01:00" not in found["Sequence of events"]
-    assert "clear the failures" in found["Actions now"]
-
-
-def test_a_service_that_was_disabled_while_it_was_down_did_not_run_again(sections):
-    disabled = line("31:00", "node01", "Set 'web' option: id=web-meta set=web-meta name=target-role value=Stopped")
-    found = sections((*EXPIRED, disabled), CONFIGURATION.replace("Dummy", "Dummy meta target-role=Stopped"))
-    assert not re.search(r"\| 02:3\d:\d\d \| 02:3\d:\d\d \|", found["Impact"])
-    assert "was down for" not in found["Summary"]
-
-
-def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
-    found = sections([line("10:00", "node02", "Node node01 state is now lost"), line("10:00", "node02", "Quorum lost")])
-    assert "no interruption" not in found["Impact"]
-    assert "To be completed" in found["Impact"]
-
-
-@pytest.mark.parametrize(
-    ("case", "is_advised"),
-    [
-        ("various: standby is an error once no other node is left", True),
-        ("rules/start-refused/positive-rule", False),
-        ("standby: with one node in standby and one in maintenance not all nodes are in standby", False),
-    ],
-)
-def test_an_alert_on_standby_is_advised_where_it_leaves_a_service_without_a_node(case, is_advised):
-    assert ("Raise an alert when a node stays in standby" in postmortem_on(case)) is is_advised
-
-
-@pytest.mark.parametrize(
-    ("text", "terms"),
-    [
-        ("The cluster fenced node01, and lost quorum.", ["Fencing", "Quorum"]),
-        ("r_standby ran `crm node standby` from /etc/agent/x on fence-node01.", []),
-    ],
-)
-def test_a_term_is_explained_where_it_is_used_as_a_word(text, terms):
-    assert [explanation.partition(":")[0] for explanation in terms_in(text)] == terms
-
-
 @pytest.fixture(scope="module")
 def nic():
     return report_of(demo.path("nic"))
-
-
-def test_a_proven_cause_with_its_fix_is_no_draft(nic):
-    text = render(nic)
-    assert text.startswith("# Incident report")
-    assert "To be completed" not in text
-    assert "- Give node02 an interface" in text
-    assert "Run `ha-report audit`" in text
 
 
 def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic):
@@ -169,49 +82,73 @@ def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic)
     assert [text for text in japanese.splitlines() if re.search(r"\b(?:the|was|not)\b", text) and text[0] != ">"] == []
 
 
-def test_a_long_sequence_is_shortened_and_says_what_it_omits(sections):
-    steps = ((0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok"))
-    lines = [
-        result(f"{minute}:0{second}", operation, "node01", outcome)
-        for minute in range(10, 40)
-        for second, operation, outcome in steps
-    ]
-    rows = sections(lines)["Sequence of events"].strip().splitlines()[2:]
-    assert len(rows) == MOST_LINES
-    assert sum("further events are omitted" in row for row in rows) == 1
-
-
 def test_without_an_incident_there_is_only_a_summary():
     assert re.findall("^## (.*)", render(build_report(quiet(), [], version=VERSION)), re.MULTILINE) == ["Summary"]
 
 
-def test_a_resource_with_the_name_of_a_term_needs_no_explanation():
-    assert terms_in("tickets was down")
-    assert terms_in("tickets was down", {"tickets"}) == []
-
-
-def test_the_root_cause_is_the_error_from_which_the_headline_followed():
-    text = render(report_of(Path(__file__).parents[1] / "data/units/back-before-the-token"))
-    assert re.search(r"## Root cause\n\nspool could not stop on node01: .* This followed: node01 was back", text)
-    assert "Other failures" not in text
-
-
-def test_a_second_cause_that_the_headline_mentions_is_not_its_origin():
-    title = "r_ip could not start on node01: the address is in use"
-    first = NO_ROUTE._replace(cause=f"There is a second cause: {title}.", symptom="s", claim=Claim(faulty="eth1"))
-    second = first._replace(title=title, node="node01", cause="", claim=Claim(faulty="192.168.200.50"))
-    text = render(build_report(nic_none(), [first, second], version=VERSION))
-    assert f"## Root cause\n\n{NO_ROUTE.title}." in text
-    assert f"## Other failures at that time\n\n- {title}." in text
-
-
-def test_an_action_that_continues_a_step_comes_with_that_step():
-    remedy = (
-        "Add the rule to the profile. To find the file:",
-        Command("grep -l shop /etc/apparmor.d"),
-        "Then load that file again:",
-        Command("apparmor_parser -r FILE", "changes"),
+def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(sections):
+    fenced = line(
+        "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
     )
-    finding = NO_ROUTE._replace(remedy=remedy, symptom="s", claim=Claim(faulty="/srv"))
-    text = render(build_report(nic_none(), [finding], version=VERSION))
-    assert re.search(r"## Actions now\n\n\S+ Add the rule .*\n\S+ Then load", text)
+    found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
+    assert "Service was interrupted for" in found["Summary"]
+    assert "web was down for" in found["Impact"]
+    assert re.findall(r"\| (\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
+    assert "To fence a server is" in found["Timeline"]
+    assert found["Cause"].strip() == "The records do not establish the cause."
+    assert "web moved from node01 to node02" in found["What was done"]
+    assert "What remains" not in found
+
+
+def test_the_cause_is_told_once_and_an_earlier_incident_not_at_all(sections):
+    found = sections(EXPIRED)
+    assert [heading for heading, text in found.items() if "has expired" in text] == ["Cause"]
+    assert not [text for text in found.values() if "02:01:0" in text]
+    assert "that the cause has been corrected" in found["What remains"]
+
+
+def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
+    found = sections([line("10:00", "node02", "Node node01 state is now lost"), line("10:00", "node02", "Quorum lost")])
+    assert found["Impact"].strip() == "The records do not show whether users were affected."
+
+
+def test_the_loss_of_an_idle_node_interrupts_no_service(sections, tmp_path):
+    (tmp_path / "crm_mon.txt").write_text(
+        "Last updated: Mon Nov 23 02:12:00 2026\nCurrent DC: node02 - partition with quorum\n"
+        "2 nodes configured\n1 resource configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
+        " web\t(ocf::heartbeat:Dummy):\tStarted node02\n"
+    )
+    found = sections([result("00:00", "start", "node02"), FAILOVER[1]])
+    assert found["Impact"].strip() == "No service was interrupted."
+    assert found["What remains"].strip() == "node01 is out of the cluster."
+
+
+def test_a_customer_gets_no_step_of_the_remedy(nic):
+    text = render(nic)
+    assert nic.verdict.finding.remedy
+    assert [step for step in nic.verdict.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
+
+
+def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shortened(sections):
+    lines = [result("00:00", "start", "node01")]
+    for minute in range(10, 40):
+        here, there = ("node02", "node01") if minute % 2 else ("node01", "node02")
+        lines += [result(f"{minute}:00", "monitor", here, "not running"), result(f"{minute}:01", "stop", here)]
+        lines.append(result(f"{minute}:02", "start", there))
+    timeline = sections(lines)["Timeline"]
+    times = re.findall(r"\| (\d\S+) \|", timeline)
+    assert (len(times), times[0], times[-1]) == (MOST_LINES, "02:10:00", "02:39:02")
+    assert f"the main {MOST_LINES} of" in timeline
+
+
+def test_the_cause_begins_with_the_error_from_which_the_headline_followed():
+    text = render(report_of(Path(__file__).parents[1] / "data/units/back-before-the-token"))
+    assert "## Cause\n\nspool could not stop on node01" in text
+
+
+def test_a_second_cause_on_another_node_follows_the_first():
+    title = "r_ip could not start on node01: the address is in use"
+    first = NO_ROUTE._replace(claim=Claim(faulty="eth1"))
+    second = first._replace(title=title, node="node01", claim=Claim(faulty="192.168.200.50", facts=("failed-1",)))
+    text = render(build_report(nic_none(), [first, second], version=VERSION))
+    assert f"## Cause\n\n{NO_ROUTE.title}.\n\n{title}." in text
