@@ -28,7 +28,7 @@ NAMES = [name for name in (*small_cases.NAMES, *FIELD) if random.Random(name).ra
 def states(incident):
     """Return the statements on the end of the files that are known to be true or false."""
     state = service_state(incident)
-    is_calm = any(part.kind == "good" for part in calm_parts(state, is_sure=True))
+    is_calm = any(part.kind == "good" for part in calm_parts(incident, state, is_sure=True))
     is_down = any(outage.trouble == "down" for outage in state.outages) or any(
         node.is_known for node in state.members.down
     )

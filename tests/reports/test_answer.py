@@ -8,7 +8,7 @@ import re
 import pytest
 
 from ha_report.incident.history.listing import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
+from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.incident.wording.times import duration_text
 from reports import markdown, terminal
@@ -92,7 +92,7 @@ def test_a_cluster_with_a_fail_count_is_not_called_healthy():
 def test_nodes_that_do_not_see_each_other_are_not_called_online():
     parts = shown(members=SPLIT, outages=(outage("web", trouble="runs twice"),), has_failures=True)
     assert parts[:3] == [
-        "Running on two nodes at once: web, since 02:01:00",
+        "Running on two nodes at once: web",
         "The nodes cannot see each other: node01 / node02",
         "2 of 2 nodes up",
     ]
@@ -103,15 +103,11 @@ def test_a_fence_device_that_is_down_is_named_and_is_no_service():
     assert shown(fence_devices_down=("st_apc",))[:2] == ["Fence device down: st_apc", "No service is down"]
 
 
-def test_what_is_down_comes_first_with_its_time():
+def test_what_is_down_comes_first():
     first, *rest = shown(outages=(outage("web"),), resources_running=2, has_failures=True)
-    assert first == "Down now: web, since 02:01:00"
+    assert first == "Down now: web"
     assert "2 of 3 resources running" in rest
     assert "Nothing is down" not in rest
-
-
-def test_services_that_stopped_one_after_the_other_have_the_first_time():
-    assert shown(outages=(outage("web"), outage("db", 90)))[0] == "Down now: web and db, the first since 02:01:00"
 
 
 def test_without_a_status_output_the_state_is_not_known():
@@ -123,11 +119,7 @@ def test_without_a_status_output_the_state_is_not_known():
 def test_a_lost_node_is_named_and_one_in_standby_is_not_online():
     lost = NodeOutage("node07", is_known=False, since_us=BEGIN_US)
     parts = shown(members=Members(16, 15, (lost,), ("node02",)))
-    assert parts[:2] == ["Node lost: node07, since 02:01:00", "15 of 16 nodes online (node02 in standby)"]
-
-
-def test_what_runs_again_has_the_length_of_its_outage():
-    assert "Was down: g_svc, for 4 s" in shown(recoveries=(Recovery("g_svc", 4 * SECOND),))
+    assert parts[:2] == ["Node lost: node07", "15 of 16 nodes online (node02 in standby)"]
 
 
 @pytest.mark.parametrize(

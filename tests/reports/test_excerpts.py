@@ -73,10 +73,11 @@ def test_no_steps_make_no_story():
 def test_of_a_long_story_what_went_wrong_stays_and_what_stood_near_it():
     story = [step(minute, text=f"step {minute}") for minute in range(0, 100, 10)]
     story[5:6] = [step(49, text="before"), step(50, "error", "it failed"), step(51, text="behind")]
-    assert chosen(story, 3) == [
+    assert chosen(story, 4) == [
         (True, [f"step {minute}" for minute in range(0, 50, 10)]),
         (False, ["before", "it failed", "behind"]),
-        (True, [f"step {minute}" for minute in range(60, 100, 10)]),
+        (True, [f"step {minute}" for minute in range(60, 90, 10)]),
+        (False, ["step 90"]),
     ]
 
 

@@ -1,7 +1,6 @@
 """Which finding leads, and what the answer above it says, where nothing plainly failed."""
 
 from dataclasses import replace
-from datetime import timezone
 
 import pytest
 
@@ -10,7 +9,7 @@ from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot
 from ha_report.translation import Phrase
-from reports.answer import Clock, answer_of
+from reports.answer import answer_of
 from reports.build_report import build_report
 from reports.no_failure import counted_failures, coverage
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
@@ -23,7 +22,7 @@ WARNING = of_rule(NO_ROUTE, "clock-skew", severity="warning", resource=None, nod
 
 
 def answer(**changes):
-    return answer_of(CALM._replace(**changes), Clock((None, None), timezone.utc), has_failures=False)
+    return answer_of(incident([]), CALM._replace(**changes), has_failures=False)
 
 
 def shown(resources=(WEB,), **states):

@@ -152,6 +152,8 @@ def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
 
 def told_time(fact: Fact) -> Bounds:
     """Return the time that a statement gives: for what an operation brought about, that of its result."""
+    if fact.kind is Kind.MOVED and fact.how == "found" and fact.end:
+        return Bounds(fact.begin.earliest_us, fact.end.latest_us)
     time = fact.end or fact.begin if fact.kind in _TRANSFERS else fact.begin
     is_result = fact.kind is Kind.RESTARTED or (fact.kind in (*_OPERATIONS, Kind.MOVED) and fact.how == "started")
     return at(time.latest_us) if is_result else time
