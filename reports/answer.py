@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from ha_report.incident.facts.at_the_end import ids_of, lasting, lasting_of_nodes, lasting_of_services, of_services
+from ha_report.incident.facts.effects import ON_PURPOSE
 from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.listing import facts_of
 from ha_report.incident.facts.model import Fact, Kind, order_of
@@ -10,6 +11,7 @@ from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import base_name
 from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
 from ha_report.incident.wording.times import around_all, clock_of, duration_text, for_how_long, since
 from ha_report.times import SECOND, TimeWord
@@ -108,7 +110,9 @@ def weak_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
         failures = of_services(incident, (service.name for service in state.flapping), Kind.FAILED)
         yield AnswerPart("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
     if degraded:
-        runs = of_services(incident, (clone.name for clone in state.degraded), Kind.RAN)
+        clones = [clone.name for clone in state.degraded]
+        instances = (base_name(row.id) for row in incident.resources if row.parent in clones)
+        runs = of_services(incident, (*clones, *instances), Kind.RAN)
         yield AnswerPart("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
@@ -204,7 +208,9 @@ def _running(incident: Incident) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
     runs = {(run.resource, run.node): run for run in facts_of(incident, Kind.RAN)}
     unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
-    return ids_of((*unended, *lasting(incident, Kind.DOWN, Kind.UNSEEN)))
+    return ids_of((*unended, *lasting(incident, Kind.DOWN, Kind.UNSEEN))) or ids_of(
+        facts_of(incident, Kind.FAILED)[-1:]
+    )
 
 
 def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
@@ -244,7 +250,7 @@ def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iter
 def _longest_of(incident: Incident, recovery: Recovery) -> Interruption | None:
     """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
     over = (fact for fact in of_services(incident, [recovery.name], Kind.DOWN) if fact.end and fact.begin.earliest_us)
-    found = interruptions(fact for fact in over if fact.how not in ("disabled", "removed"))
+    found = interruptions(fact for fact in over if fact.how not in ON_PURPOSE)
     unplanned = [each for each in found if any(fact.how != "request" for fact in each.outages)]
     return max(unplanned or found, key=_likely_length, default=None)
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
-from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
+from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.step import Step
@@ -26,7 +26,6 @@ _TRIGGERS = (Kind.FAILED, Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN, Kind.FENCING_
 _OPEN_MATTERS = (
     Kind.ABSENT,
     Kind.SPLIT,
-    Kind.LINK_DOWN,
     Kind.NO_QUORUM,
     Kind.FENCING_FAILED,
     Kind.STANDBY,
@@ -69,21 +68,27 @@ def _title(subject: Subject, onset_us: int | None) -> str:
 
 
 def _summary(subject: Subject) -> Iterator[str | Statement]:
-    """Yield what went wrong first, how long service was interrupted, and whether it is over.  The cause has its own section."""
-    incident, state, outages = subject.incident, subject.report.state, impact.outages(subject)
-    triggers = subject.of_kind(*_TRIGGERS) or subject.of_kind(*OUTAGES, Kind.RAN_TWICE)
-    if triggers:
-        yield began(incident, alike(triggers)[0], clock_of(incident))
-    else:
-        yield as_sentence(subject.report.verdict.sentence)
-    if outages:
-        yield service_interruption(incident, outages)
-    elif triggers and triggers[0].kind in _TRIGGERS:
-        yield from told(incident, [fact for fact in subject.of_kind(*OUTAGES, Kind.RAN_TWICE) if fact.lasts], None)[:1]
+    """Yield what went wrong first, how long service was interrupted, and whether it is over."""
+    state = subject.report.state
+    yield _opening(subject)
+    if outages := impact.outages(subject) or subject.of_kind(Kind.NOT_PROMOTED):
+        yield service_interruption(subject.incident, outages)
+    elif state.outages:
+        yield Phrase("The incident is not known to be over.")
     running = impact.running_services(subject)
-    is_whole = not (state.outages or state.hidden or state.resources_unknown or state.disabled or state.flapping)
-    if running and state.has_status and is_whole:
+    is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
+    if running and state.has_status and not (is_impaired or state.resources_unknown):
         yield stating(Phrase("The cluster now reports all services as running"), running)
+
+
+def _opening(subject: Subject) -> str | Statement:
+    """Return the first thing that went wrong, without its cause, which has a section of its own."""
+    incident, finding = subject.incident, subject.finding
+    if triggers := subject.of_kind(*_TRIGGERS) or subject.of_kind(Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE):
+        return began(incident, alike(triggers)[0], clock_of(incident))
+    if finding is None or not has_cause(finding):
+        return as_sentence(subject.report.verdict.sentence)
+    return Phrase("The records show a problem with {name|the cluster}.", name=finding.resource or finding.node)
 
 
 def _period(subject: Subject) -> Iterator[str]:
@@ -131,12 +136,13 @@ def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statem
     """Yield what is still wrong when the files end.  Of a service that is down, its bans go without saying."""
     incident, finding = subject.incident, subject.origin or subject.finding
     troubles = lasting_of_services(incident, sorted(subject.resources), *OUTAGES, Kind.RAN_TWICE)
-    troubles = [fact for fact in troubles if fact.how not in ("disabled", "removed")]
+    troubles = [fact for fact in troubles if fact.how not in ON_PURPOSE]
     running = subject.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in subject.of_kind(Kind.BANNED) if fact.lasts and fact.resource in running]
     holds = lasting_of_services(incident, sorted(subject.resources), Kind.HELD)
     certain = [fact for fact in troubles if fact.kind is not Kind.UNSEEN]
-    yield from told(incident, [*certain, *holds, *bans, *lasting(incident, *_OPEN_MATTERS)], None)
+    links = [] if lasting(incident, Kind.ABSENT, Kind.SPLIT) else lasting(incident, Kind.LINK_DOWN)
+    yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_OPEN_MATTERS)], None)
     was_changed = any(step.facts[0].kind is Kind.CHANGED and subject.covers(step.time_us) for step in steps)
     if (troubles or bans) and has_cause(finding) and not was_changed:
         yield UNKNOWN_REPAIR

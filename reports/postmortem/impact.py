@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.facts.effects import OUTAGES
+from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
 from ha_report.incident.facts.listing import during, facts_of
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.grouping import grouped
@@ -15,7 +15,7 @@ from reports.postmortem.subject import Subject
 
 def outages(subject: Subject) -> list[Fact]:
     """Return the outages of the incident; a service that was switched off on purpose has none."""
-    return [fact for fact in subject.of_kind(Kind.DOWN) if fact.how not in ("disabled", "removed")]
+    return [fact for fact in subject.of_kind(Kind.DOWN) if fact.how not in ON_PURPOSE]
 
 
 def impact_statements(subject: Subject) -> Iterator[Statement]:

@@ -8,7 +8,7 @@ from ha_report.incident.configuration_lookups import primitives_in, serves
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.effects import OUTAGES, with_effects
 from ha_report.incident.facts.listing import during, fact_with_id, facts_of, of_resource
-from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.chapters import QUIET
@@ -97,6 +97,8 @@ def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
     first, end_us = 0, 0
     for place, fact in enumerate(facts):
         if fact.time_us is not None and fact.kind in _TROUBLES:
-            first = place if end_us and order_of(fact) - end_us > QUIET else first
+            first = (
+                place if end_us and (fact.span[0] if fact.kind in OUTAGES else fact.time_us) - end_us > QUIET else first
+            )
             end_us = max(end_us, fact.span[1])
     return facts[first:]

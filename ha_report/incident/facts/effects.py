@@ -16,6 +16,7 @@ from ha_report.incident.tolerances import CLOCKS, LINKS_FIRST, LONGEST_STOP, NEW
 OUTAGES = (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
 TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
 FENCING_RESULTS = (Kind.FENCED, Kind.FENCING_FAILED, Kind.FENCING_CONFIRMED)
+ON_PURPOSE = ("disabled", "removed")  # how an outage came about that is none
 _BY_SCHEDULER = (Cause.DEPENDENCY.value, Cause.PLACEMENT.value, None)
 
 
@@ -49,7 +50,7 @@ def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     """Yield what a failure led to, and the outage that it prolonged."""
     yield from following(incident, failure, *OUTAGES, Kind.BANNED, Kind.HELD, Kind.STANDBY, Kind.FENCING_REQUESTED)
     for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
-        if outage.how not in ("disabled", "removed") and (failure.time_us is not None or outage.lasts):
+        if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
             yield outage
     if failure.detail in ("stop", "demote") and failure.time_us is not None:
         requests = during(incident, (failure.time_us - CLOCKS, failure.span[1] + CLOCKS), Kind.FENCING_REQUESTED)
@@ -70,7 +71,8 @@ def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
 
 def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
     for tie in waiting_for(incident, fact.resource or "") if fact.lasts else ():
-        yield from (outage for outage in of_resource(incident, tie.dependent, Kind.DOWN)[-1:] if outage.lasts)
+        last = of_resource(incident, tie.dependent, Kind.DOWN)[-1:]
+        yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
 
 
 def _is_dependent(incident: Incident, outage: Fact, needed: Fact) -> bool:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.effects import TRANSFERS, is_recovery
+from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
 from ha_report.incident.facts.listing import facts_of, following
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.history.absences import Onset
@@ -96,7 +96,7 @@ def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
 
 def _is_own_step(incident: Incident, outage: Fact) -> bool:
     """Say whether the begin of an outage is told.  What may never have run did not go down, and a move tells a brief one."""
-    if outage.node is None or outage.time_us is None or outage.how in ("disabled", "removed"):
+    if outage.node is None or outage.time_us is None or outage.how in ON_PURPOSE:
         return False
     if outage.kind is Kind.UNSEEN:
         return outage.lasts and outage.how in (Cause.FAILURE.value, Cause.LOST_NODE.value)
