@@ -2,15 +2,19 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.configuration_lookups import serves, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
 from ha_report.incident.facts.listing import fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.grouping import grouped
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.wording.statements import Statement, ended, recurred, told, told_time
+from ha_report.incident.model import UNPROMOTED
+from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
+from ha_report.incident.wording.statements import Statement, alike, began, ended, recurred, told, told_time
 from ha_report.incident.wording.times import clock_of
 
 _QUOTED = 2  # lines for each sentence
@@ -50,13 +54,33 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     yield from filter(
         None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER and is_recovery(incident, fact))
     )
-    present = [fact for fact in effects if fact.lasts]
-    present += [fact for name in subjects for fact in _state_of(incident, name, effects)]
+    present = _present(incident, causes, effects)
+    ends = {fact.end for fact in effects if fact.kind in OUTAGES}
+    recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
+    yield from (began(incident, same, clock) for same in alike(recoveries))
+    yield from told(incident, (fact for fact in present if fact not in recoveries), clock)
+
+
+def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:
+    """Return what holds at the end, outages first; if something is down, also which other nodes cannot run it."""
+    present = [_with_possible_nodes(incident, fact) for fact in effects if fact.lasts]
+    for name in dict.fromkeys(fact.resource for fact in causes if fact.resource):
+        present += _state_of(incident, name, effects)
     held = {(fact.resource, fact.node) for fact in present if fact.kind is Kind.HELD}
     present = [fact for fact in present if fact.kind is not Kind.BANNED or (fact.resource, fact.node) not in held]
     if any(fact.kind is Kind.DOWN for fact in present):
-        present += _unavailable_nodes(incident)
-    yield from told(incident, sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES), clock)
+        failed_on = {fact.node for fact in causes if fact.detail == "start"}
+        present += [fact for fact in _unavailable_nodes(incident) if fact.node not in failed_on]
+    return sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES)
+
+
+def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
+    """Return an unseen resource with the nodes on which it ran, and is not known to have stopped."""
+    if fact.kind is not Kind.UNSEEN or fact.resource is None:
+        return fact
+    last = history_of(incident).last(fact.resource)
+    nodes = (node for node in whereabouts(incident, fact.resource).possibly if node and last[node].operation != "start")
+    return fact._replace(others=tuple(nodes))
 
 
 def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
@@ -92,9 +116,14 @@ def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Ite
     """Yield where a resource runs at the end, unless its last move says so, and what keeps the cluster from acting on it."""
     arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
     lasting = _lasting(incident, resource)
+    replicas = {row.node for row in states_of(incident, resource) if row.role in UNPROMOTED}
     is_promoted = any(fact.kind is Kind.PROMOTED for fact in lasting)
     for fact in lasting:
-        if fact.kind is not Kind.RAN or not (is_promoted or fact.begin in arrivals):
+        if fact.kind is not Kind.RAN:
+            yield fact
+        elif not is_promoted and fact.node in replicas:
+            yield fact._replace(detail=UNPROMOTED_RUN)
+        elif not is_promoted and not replicas and fact.begin not in arrivals:
             yield fact
 
 

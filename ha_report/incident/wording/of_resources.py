@@ -5,6 +5,8 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
+UNPROMOTED_RUN = "unpromoted"  # as the detail of a run that is told while no instance is promoted
+
 
 def _started(slots: Slots) -> Phrase:
     if slots.fact.how == "started":
@@ -23,6 +25,8 @@ def _stopped(slots: Slots) -> Phrase | None:
 
 
 def _runs(slots: Slots) -> Phrase:
+    if slots.fact.detail == UNPROMOTED_RUN:
+        return Phrase("The unpromoted instance of {resources} on {node} has not taken over", **slots.words)
     return Phrase.counted(
         "{resources} runs on {node|a node}", "{resources} run on {node|a node}", slots.number, **slots.words
     )
@@ -117,6 +121,8 @@ def _was_unseen(slots: Slots) -> Phrase:
 
 
 def _is_unseen(slots: Slots) -> Phrase:
+    if slots.fact.others:
+        return Phrase("{resources} may still be running on {nodes}", nodes=listed(slots.fact.others), **slots.words)
     return Phrase.counted(
         "It is not known whether {resources} is running",
         "It is not known whether {resources} are running",

@@ -161,7 +161,7 @@ def told_time(fact: Fact) -> Bounds:
 
 def _without_resource(fact: Fact) -> tuple[object, ...]:
     if fact.kind in (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED):
-        return fact.kind, fact.lasts, fact.begin.earliest_us is None
+        return fact.kind, fact.lasts, fact.others, fact.begin.earliest_us is None
     own = None if fact.resource and fact.kind is not Kind.CHANGED else fact.id
     return (
         fact.kind,
