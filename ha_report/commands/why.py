@@ -17,12 +17,12 @@ from ha_report.diagnosis.failure_causes import with_failure_causes
 from ha_report.diagnosis.node_answers import present_answers
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.errors import UserError
-from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
 from ha_report.incident.phrases import listed
 from ha_report.masking.mask import Mask
 from ha_report.placement.held_back import instances_by_name
+from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
@@ -167,7 +167,7 @@ class _Question(NamedTuple):
 def _down(incident: Incident, earlier: Evaluated | None) -> list[str]:
     """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
     if earlier is None:
-        state = service_state(incident)
+        state = present_state(incident)
         return list(dict.fromkeys((*(outage.name for outage in state.outages), *state.fence_devices_down)))
     return [
         name

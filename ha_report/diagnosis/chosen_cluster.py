@@ -4,10 +4,10 @@ from typing import NamedTuple
 
 from ha_report.errors import UserError
 from ha_report.incident.build import build
-from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Readings, Window
 from ha_report.incident.nodes.separate_clusters import Cluster, clusters_in, readings_by_cluster, without_others
 from ha_report.incident.phrases import listed
+from ha_report.placement.intended_stops import present_state
 from ha_report.translation import Phrase
 
 
@@ -65,7 +65,7 @@ def _trouble(readings: Readings, window: Window) -> _Trouble:
     from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
 
     incident = build([], readings, window)
-    state, findings = service_state(incident), findings_of(incident)
+    state, findings = present_state(incident), findings_of(incident)
     errors = [finding for finding in findings if finding.severity == "error"]
     times = (int(finding.time.timestamp() * 1e6) for finding in errors or findings if finding.time)
     return _Trouble(

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.diagnosis.investigation.faults.spare_answer import start_obstacles
 from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.diagnosis.reason_chain.origins import followed
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
@@ -48,11 +49,15 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
 
 def present_answers(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:
     """Return the answers for the newest CIB; where a resource may run, with what the node's facts show to be in its way."""
+    present = (
+        answer._replace(reasons=tuple(followed(incident, reason) for reason in answer.reasons))
+        for answer in up_to_date(incident, answers)
+    )
     return [
         answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
         if answer.verdict == NodeVerdict.MAY_RUN
         else answer
-        for answer in up_to_date(incident, answers)
+        for answer in present
     ]
 
 

@@ -23,14 +23,15 @@ from ha_report.diagnosis.advice import (
     show_utilization,
     start,
     start_cluster,
+    watch_attributes,
 )
 from ha_report.diagnosis.investigation.faults.spare_answer import start_obstacles
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.constraints import BY_DRBD
+from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
-from ha_report.placement.reasons.reason import Reason
+from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.translation import Phrase
 
 _Remedy = Callable[["Incident", "Reason"], Iterable[str]]
@@ -38,6 +39,10 @@ _Remedy = Callable[["Incident", "Reason"], Iterable[str]]
 
 def remedies(incident: Incident, reason: Reason) -> tuple[str, ...]:
     """Return sentences and commands that remove a reason; of one that lies in another resource, those for its cause."""
+    for link in links_of(reason):
+        if link.steps:
+            return for_this_cluster(incident, link.steps)
+    reason = next((cause for cause in reason.because if cause.kind == "node-attribute"), reason)
     remedy = _REMEDIES.get(reason.kind)
     if remedy is not None:
         return for_this_cluster(incident, remedy(incident, reason))
@@ -157,8 +162,17 @@ def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
             " constraint when the data is in sync.",
             node=_node(reason),
         )
+    elif (reason.element or "").startswith(LEFT_BY_MOVES):
+        yield from _left_by_move(incident, reason)
     else:
         yield from _constraint(incident, reason)
+
+
+def _node_attribute(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase(
+        "Give {name} the value that the rule expects, on a node that is ready. Check the values:", name=reason.name
+    )
+    yield watch_attributes(incident)
 
 
 def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
@@ -188,6 +202,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "ticket": lambda incident, reason: grant_ticket(incident, reason.name or ""),
     "no-quorum": _without_quorum,
     "left-by-move": _left_by_move,
+    "node-attribute": _node_attribute,
     "location": _constraint,
     "discovery": _constraint,
     "anti-colocation": _constraint,

@@ -5,16 +5,17 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_resources, failures_of_each
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.downtime import is_history
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.present import is_forgotten, starts_under_way
-from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
@@ -95,7 +96,22 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             confidence=rank_of(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
-    return dict(sorted(ranks.items(), key=lambda entry: entry[1]))
+    return _state_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))
+
+
+def _state_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
+    """Return the ranks, led by a claim that explains a service that is down.
+
+    A lasting error of a node or of the whole cluster keeps the lead over a claim that knows no cause: it may be the cause.
+    """
+    down = {name for name in unintended_outages(incident) if is_down_now(incident, name)}
+    best = next((number for number in ranks if not down.isdisjoint(claims[number].claim.outages)), None)
+    if best is None:
+        return ranks
+    first = next(iter(ranks))
+    is_general = claims[first].resource is None and ranks[first].urgency < Urgency.ERROR_IS_OVER
+    is_vague = claims[best].claim.is_cause_unknown or claims[best].severity != "error"
+    return ranks if is_general and is_vague else {best: ranks[best]} | ranks
 
 
 def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: Outage) -> Urgency:
@@ -132,7 +148,7 @@ def _outage(
         return Outage.OVER
     name = base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
-    impaired = affected_resources(incident, finding) & impaired_resources(incident)
+    impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
     is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
     is_back = not name and node_is_up and not is_untried
     if is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back:

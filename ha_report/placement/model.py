@@ -340,6 +340,8 @@ class Location:
     role: Role = Role.UNKNOWN
     probes: Probes = Probes.ALWAYS
     line: int | None = None
+    rule: Element | None = None  # that gave the scores
+    groups: tuple[str, ...] = ()  # what the constraint's pattern matched
 
 
 @dataclass(eq=False, repr=False, slots=True)

@@ -113,9 +113,9 @@ def evaluated(incident: Incident, state: StateFile) -> Evaluated:
 
 
 def time_of(incident: Incident, state: StateFile) -> datetime | None:
-    """Return the time of a CIB, or the last time in the files."""
+    """Return the time of a CIB, or the last time in the files; rules on the time of day go by local time."""
     time_us = state.time_us or max([incident.window_us[1] or 0, *(each.time_us or 0 for each in incident.snapshots)])
-    return instant(time_us) if time_us else None
+    return instant(time_us).astimezone(incident.zone) if time_us else None
 
 
 @per_incident

@@ -36,7 +36,7 @@ def evaluate(root: Element, now: datetime | None = None) -> tuple[Moment, Assign
     """Evaluate a CIB for the time at which the scheduler had it, or else for `now`."""
     recorded = whole_number(root.attrib.get("execution-date"))
     if recorded is not None and 0 <= recorded < _LAST_TIME:
-        now = datetime.fromtimestamp(recorded, timezone.utc)
+        now = datetime.fromtimestamp(recorded, now.tzinfo if now else timezone.utc)
     moment = read_moment(Document(root), now or datetime.now(timezone.utc))
     return moment, assign_all(moment, with_all_scores=len(moment.by_id) * len(moment.nodes) < _LARGE)
 

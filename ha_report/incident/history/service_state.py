@@ -28,6 +28,7 @@ from ha_report.incident.history.stays import doubles
 from ha_report.incident.history.weak_services import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import PROMOTED, base_name
+from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.times import microseconds
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
@@ -72,6 +73,8 @@ class ServiceState(NamedTuple):
     flapping: tuple[Flapping, ...] = ()
     is_cut_off: bool = False  # no status is whole, so more may be down
     in_maintenance: tuple[str, ...] = ()  # nodes
+    stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
+    is_fencing_down: bool = False  # each fence device has failed and is down
 
     @property
     def has_trouble(self) -> bool:
@@ -79,8 +82,11 @@ class ServiceState(NamedTuple):
         return bool(self.outages or self.members.down or self.members.is_split or self.degraded or self.flapping)
 
 
-def service_state(incident: Incident) -> ServiceState:
-    """Return the state of all services when the files end; fence devices are counted, but are no services."""
+def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
+    """Return the state of all services when the files end; fence devices are counted, but are no services.
+
+    `as_configured` are no outages.  Only the scheduler's model knows them: outputs call `present_state` of placement/.
+    """
     history = history_of(incident)
     names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
     is_down = {name: is_down_now(incident, name) for name in sorted(names)}
@@ -93,7 +99,9 @@ def service_state(incident: Incident) -> ServiceState:
         members=members_of(incident),
         resources=len(names),
         resources_running=len(running - {*_not_monitored(incident), *_promoted_but_failed(incident)}),
-        outages=_outages(incident),
+        outages=_outages(incident, as_configured),
+        stopped_as_configured=tuple(_with_groups(incident, (name for name in stopped if name in as_configured))),
+        is_fencing_down=_is_fencing_down(incident, stopped),
         disabled=tuple(_with_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))),
         recoveries=_recoveries(incident),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
@@ -152,7 +160,12 @@ def is_fence_device_down(incident: Incident, name: str) -> bool:
     return is_meant and is_down_now(incident, name) is True
 
 
-def _outages(incident: Incident) -> tuple[Outage, ...]:
+def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
+    failed = {name for name in stopped if name in failed_by_resource(incident) and is_fence_device_down(incident, name)}
+    return bool(failed) and failed.issuperset(fence_devices(incident)) and not fences_by_watchdog(incident)
+
+
+def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage, ...]:
     """Return the services in trouble, by the gravity of it, then by time."""
     troubles: dict[Trouble, list[str]] = {
         "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
@@ -166,7 +179,7 @@ def _outages(incident: Incident) -> tuple[Outage, ...]:
     }
     found: list[Outage] = []
     for trouble, names in troubles.items():
-        services = _with_groups(incident, sorted(names))
+        services = _with_groups(incident, sorted(set(names) - as_configured))
         outages = (_outage(incident, name, trouble, members) for name, members in services.items())
         found += sorted(outages, key=lambda outage: (outage.since_us is None, outage.since_us or 0))
     return tuple(found)

@@ -125,11 +125,17 @@ def _locate_by_rule(
         text = node.attributes.get(expanded(attribute, groups)) if attribute else rule.attrib.get("score")
         if text:
             scores[node.id] = score_of(text)
-    _add_location(moment, element, rule, resource, scores, rule.attrib.get("role"))
+    _add_location(moment, element, rule, resource, scores, rule.attrib.get("role"), groups)
 
 
 def _add_location(
-    moment: Moment, element: Element, source: Element, resource: Resource, scores: dict[str, int], role: str | None
+    moment: Moment,
+    element: Element,
+    source: Element,
+    resource: Resource,
+    scores: dict[str, int],
+    role: str | None,
+    groups: Sequence[str] = (),
 ) -> None:
     wanted = role_of(role)
     if role and wanted == Role.UNKNOWN:
@@ -137,7 +143,11 @@ def _add_location(
     wanted = Role.UNKNOWN if wanted in (Role.STARTED, Role.UNPROMOTED) else wanted
     probes = _PROBES.get((element.attrib.get("resource-discovery") or "").lower(), Probes.ALWAYS)
     nodes = {node.id: node for node in moment.nodes if node.id in scores}
-    add_location(moment, Location(element.attrib["id"], resource, scores, nodes, wanted, probes, source.line))
+    rule = None if source is element else source
+    add_location(
+        moment,
+        Location(element.attrib["id"], resource, scores, nodes, wanted, probes, source.line, rule, tuple(groups)),
+    )
 
 
 def add_location(moment: Moment, location: Location) -> None:

@@ -83,7 +83,8 @@ class Explainer:
             return Answer(name, node.name, verdict, _role(here), stays, reasons)
         if goes is not None:
             text = Phrase("The cluster is about to start {resource} on {node}", resource=name, node=node.name)
-            return Answer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(Reason("starts", text),))
+            starts = Reason("starts", text, name="requires" if goes[0].needs_fencing else None)
+            return Answer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(starts,))
         unit = max(units, key=lambda candidate: min(self._situation.score(member, node) for member in candidate))
         if self._may_run(unit, node):
             return Answer(

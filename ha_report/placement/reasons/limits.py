@@ -7,9 +7,12 @@ from ha_report.placement.assignment.assign import is_worn_out
 from ha_report.placement.assignment.capacity import colocated, strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on, option
-from ha_report.placement.cib.values import INFINITY, line_of
+from ha_report.placement.cib.resources import parameters_on
+from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.values import INFINITY, line_of, score_of
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role, holders
+from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import (
     Reason,
     Situation,
@@ -25,7 +28,7 @@ from ha_report.translation import Phrase
 def limit_reasons(situation: Situation, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what keeps a resource from a node, whatever the other resources do; the most lasting reason first."""
     moment = situation.moment
-    yield from _locations(resource, node)
+    yield from _locations(moment, resource, node)
     yield from _discovery(moment, resource, node)
     yield from _kinds_of_nodes(resource, node)
     if resource.lock_node is not None and resource.lock_node is not node:
@@ -49,7 +52,18 @@ def locations_of(resource: Resource, node: Node) -> Iterator[tuple[Resource, Loc
                 yield holder, location, location.scores[node.id]
 
 
-def _locations(resource: Resource, node: Node) -> Iterator[Reason]:
+def rule_reasons(moment: Moment, location: Location, node: Node) -> tuple[Reason, ...]:
+    """Return the conditions that decide the rule of a constraint on a node; none if it has no rule."""
+    if location.rule is None:
+        return ()
+    parameters = parameters_on(moment, location.resource, node)
+    circumstances = Circumstances(
+        moment.now, node.attributes, parameters, location.resource.meta, groups=location.groups
+    )
+    return tuple(condition_reasons(location.rule, circumstances, node.name))
+
+
+def _locations(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
     for holder, location, score in locations_of(resource, node):
         if score > -INFINITY:
             continue
@@ -57,12 +71,14 @@ def _locations(resource: Resource, node: Node) -> Iterator[Reason]:
         if location.id == "node-health":
             yield bad_health(node, name)
         else:
-            yield ban_reason(location.id, name, node.name, location.line)
+            ban = ban_reason(location.id, name, node.name, location.line)
+            yield ban._replace(because=rule_reasons(moment, location, node)) if ban.kind == "location" else ban
 
 
 def bad_health(node: Node, resource: str) -> Reason:
-    """Return that the first health attribute of a node that is not green keeps a resource away."""
+    """Return that the worst health attribute of a node keeps a resource away."""
     bad = [(name, value) for name, value in node.attributes.items() if name.startswith("#health") and value != "green"]
+    bad.sort(key=lambda entry: {"red": -INFINITY, "yellow": -1}.get(entry[1].lower(), score_of(entry[1])))
     name, value = bad[0] if bad else (None, None)
     return health_reason(resource, node.name, name, value, line_of(value))
 
@@ -89,7 +105,15 @@ def _discovery(moment: Moment, resource: Resource, node: Node) -> Iterator[Reaso
             resource=shown_name(resource),
             node=node.name,
         )
-        yield Reason("opt-in", text, line_of(option(moment.options, "symmetric-cluster")), node=node.name)
+        line = line_of(option(moment.options, "symmetric-cluster"))
+        yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_permissions(moment, resource, node)))
+
+
+def _unmet_permissions(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+    """Yield why the rules that would allow a resource on a node are not met."""
+    for location in (location for holder in holders(resource) for location in holder.locations):
+        if location.rule and node.id not in location.scores and score_of(location.rule.attrib.get("score")) >= 0:
+            yield from rule_reasons(moment, location, node)
 
 
 def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
@@ -159,7 +183,14 @@ def capacity_reasons(moment: Moment, resource: Resource, node: Node) -> Iterator
                 name=key,
                 free=str(max(node.capacity.get(key, 0), 0)),
             )
+            clause = Phrase("too little {name} capacity is left on {node}", name=key, node=node.name)
             yield Reason(
-                "capacity", text, resource.element.line, resource=shown_name(resource), node=node.name, name=key
+                "capacity",
+                text,
+                resource.element.line,
+                resource=shown_name(resource),
+                node=node.name,
+                name=key,
+                clause=clause,
             )
             return

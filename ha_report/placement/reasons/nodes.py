@@ -64,7 +64,10 @@ def _offline(node: Node) -> Reason:
         )
         return Reason("guest-offline", text, launcher.element.line, resource=launcher.id, node=node.name)
     text = Phrase("{node} is offline: the cluster has no connection to it", node=node.name)
-    return Reason("remote-offline", text, connection.element.line, resource=connection.id, node=node.name)
+    clause = Phrase("the cluster has no connection to {node}", node=node.name)
+    return Reason(
+        "remote-offline", text, connection.element.line, resource=connection.id, node=node.name, clause=clause
+    )
 
 
 def _standby(node: Node) -> Reason:

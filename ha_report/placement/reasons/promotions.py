@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
+from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES
 from ha_report.incident.model import base_name
 from ha_report.incident.phrases import listed
 from ha_report.placement.assignment.promotion import promotion_score
@@ -10,7 +11,8 @@ from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Resource, Role, holders
 from ha_report.placement.reasons.dependencies import waiting_reason
-from ha_report.placement.reasons.reason import Reason, Situation, shown_name
+from ha_report.placement.reasons.limits import rule_reasons
+from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
 from ha_report.placement.reasons.settings import holder_of
 from ha_report.translation import Phrase
 
@@ -46,7 +48,11 @@ def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Re
                     resource=shown_name(holder),
                     node=node.name,
                 )
-                yield Reason("promotion-ban", text, location.line, location.id, shown_name(holder), node.name)
+                clause = Phrase("{id} forbids promotion on {node}", id=location.id, node=node.name)
+                is_generated = location.id.startswith(LEFT_BY_MOVES) or location.id.startswith(BY_DRBD)
+                because = () if is_generated else rule_reasons(situation.moment, location, node)
+                ban = Reason("promotion-ban", text, location.line, location.id, shown_name(holder), node.name)
+                yield ban._replace(because=because, clause=clause)
         for ticket in holder.tickets:
             if ticket.role == Role.PROMOTED and not has_ticket(situation.moment, ticket.ticket):
                 text = Phrase(
@@ -71,7 +77,8 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
             score=str(score),
         )
         line = line_of(node.attributes.get(f"master-{name}")) or clone.element.line
-        yield Reason("no-promotion-score", text, line, resource=name, node=node.name)
+        clause = Phrase("its promotion score is {score} on {node}", score=shown_score(score), node=node.name)
+        yield Reason("no-promotion-score", text, line, resource=name, node=node.name, value=str(score), clause=clause)
     elif score is None:
         text = Phrase(
             "The agent of {resource} has not set a promotion score for {node} (attribute master-{resource}), so the cluster"
@@ -79,7 +86,8 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
             resource=name,
             node=node.name,
         )
-        yield Reason("no-promotion-score", text, clone.element.line, resource=name, node=node.name)
+        clause = Phrase("its agent has set no promotion score on {node}", node=node.name)
+        yield Reason("no-promotion-score", text, clone.element.line, resource=name, node=node.name, clause=clause)
     elif len(promoted) >= clone.promoted_max and promoted:
         text = Phrase.counted(
             "{clone} is limited to {count} promoted instance, and {nodes} has the higher promotion score",

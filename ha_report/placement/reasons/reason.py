@@ -10,6 +10,8 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from ha_report.placement.assignment.assign import Assigner
     from ha_report.placement.assignment.blocked import Blocks
     from ha_report.placement.cluster_model import Moment
@@ -35,8 +37,11 @@ class Reason(NamedTuple):
     resource: str | None = None  # whose configuration or failures it is
     node: str | None = None
     name: str | None = None  # of the option, attribute or ticket
-    because: tuple[Reason, ...] = ()  # why another resource is not where this one needs it
+    because: tuple[Reason, ...] = ()  # why this reason holds
     file: str | None = None  # that has the line, if it is not the CIB
+    value: str | None = None  # of the attribute
+    clause: str | None = None  # the same in fewer words, for the end of a headline
+    steps: tuple[str, ...] = ()  # against it, in place of those against the reasons that follow from it
 
 
 class Answer(NamedTuple):
@@ -63,6 +68,26 @@ class Situation(NamedTuple):
         return self.assigner.scores.get((resource, node.id), place.score if place is not None else -INFINITY)
 
 
+def links_of(reason: Reason) -> Iterator[Reason]:
+    """Yield a reason and all that lie behind it, each before its causes."""
+    yield reason
+    for cause in reason.because:
+        yield from links_of(cause)
+
+
+def roots_of_reason(reason: Reason) -> Iterator[Reason]:
+    """Yield the ends of a reason's chain."""
+    return (link for link in links_of(reason) if not link.because)
+
+
+def without_dependencies(reason: Reason) -> Iterator[Reason]:
+    """Yield the scheduler's reasons behind the resources that another one waits for; a rule keeps its conditions."""
+    if not reason.because or reason.kind in ("location", "promotion-ban", "opt-in"):
+        yield reason
+    else:
+        yield from (found for cause in reason.because for found in without_dependencies(cause))
+
+
 def ban_reason(constraint: str | None, resource: str, node: str, line: int | None) -> Reason:
     """Return that a location constraint bans a resource from a node; pcs may show it without its id."""
     words = {"id": constraint, "resource": resource, "node": node}
@@ -81,7 +106,10 @@ def health_reason(resource: str, node: str, attribute: str | None, value: str | 
     text = Phrase(
         "The health of {node} is {value} ({name})", node=node, value=value or "bad", name=attribute or "#health"
     )
-    return Reason("health", text, line, resource=resource, node=node, name=attribute)
+    clause = Phrase("the health of {node} is {value}", node=node, value=value or "bad")
+    return Reason(
+        "health", text, line, resource=resource, node=node, name=attribute, value=value and str(value), clause=clause
+    )
 
 
 def shown_name(resource: Resource) -> str:

@@ -14,20 +14,18 @@ from ha_report.diagnosis.advice import (
     remove_constraint,
     show_scores,
     storage,
-    watch_attributes,
 )
-from ha_report.diagnosis.impact.scheduler_reasons import (
+from ha_report.diagnosis.placement_remedies import is_after_failure
+from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
+from ha_report.diagnosis.reason_chain.obstacles import (
     BANS,
-    MOST_REASONS,
     Obstacles,
-    banning_attribute,
     can_be_changed,
+    is_by_design,
     is_of_node,
     is_stated,
     obstacles,
-    state_of,
 )
-from ha_report.diagnosis.placement_remedies import is_after_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.files.safe_regex import when_used
@@ -40,20 +38,21 @@ from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source, base_name
-from ha_report.incident.nodes.ping_attributes import ping_attributes
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.placement.reasons.pasted import state_of
+from ha_report.placement.reasons.reason import links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
+_LONGEST_REASONS = 100  # characters in a headline
 _PROMOTED_ONLY = when_used(r"\b(?:Master|Promoted)\b")
 
 
-def kept_from_all_nodes(incident: Incident, stopped: list[str], *, only_stated: bool) -> Iterator[Finding]:
+def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
     """Yield why stopped resources may run on no node, those with the same reasons together.
 
-    With `only_stated`, something else explains the outage, and only bans and bad health are told besides it.
+    Of the resources that are `explained` by something else, only bans and bad health are told.
     """
     known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
@@ -62,37 +61,44 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], *, only_stated: 
             found = known.get(first) or known.get(name)
             if found is None or not can_be_changed(incident, found):
                 continue
-            if any(is_after_failure(root) and root.resource in failed for root in found.roots):
+            links = (link for root in found.roots for link in links_of(root))
+            if any(is_after_failure(link) and link.resource in failed for link in links):
                 continue  # the finding on that failure tells it
             is_cause = serves(incident, name) and not (found.is_after_failure and failed)
-            if (is_cause and not only_stated) or (is_stated(found) and not found.links):
+            if (is_cause and name not in explained) or (is_stated(found) and not found.links):
                 key = tuple((root.kind, root.line, root.node) for root in found.roots)
                 groups.setdefault(key, (found, []))[1].append(name)
     for found, names in groups.values():
-        yield _with_attribute(incident, names, found) or _finding(incident, names, found)
+        yield _finding(incident, names, found)
 
 
 def _finding(incident: Incident, names: list[str], found: Obstacles) -> Finding:
     why, confidence = _summary(incident, found), "certain" if is_stated(found) else "likely"
-    sources: list[Source | None] = [*found.sources((*found.roots[:MOST_REASONS], *found.links))]
+    sources: list[Source | None] = []
     if found.roots[0].kind == "health":
         sources.append(property_source(incident, "node-health-strategy"))
         if not properties_of(incident):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), "likely"
     finding = not_started(
-        incident, names, why, "", quotes(incident, sources), found.remedy(incident), confidence=confidence
+        incident,
+        names,
+        why,
+        "",
+        (*found.proof(incident), *quotes(incident, sources)),
+        found.remedy(incident),
+        confidence=confidence,
     )
     return finding._replace(parts=found.parts(incident, why))
 
 
 def _summary(incident: Incident, found: Obstacles) -> str:
     """Return the reasons as the end of a title."""
-    first, own = found.roots[0], [root for root in found.roots if not is_of_node(root)]
+    first, own = found.roots[0], [root for root in found.roots if not (is_of_node(root) or is_by_design(root))]
     kinds, nodes = {root.kind for root in own}, listed(root.node or "" for root in own)
-    if kinds == {"opt-in"}:
+    if clauses := root_clauses(own):
+        why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]
+    elif kinds == {"opt-in"}:
         why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
-    elif kinds == {"health"} and all(" is red " in root.text for root in own):
-        why = Phrase("the health of {nodes} is red", nodes=nodes)
     elif kinds and kinds <= {*BANS} and not found.links:
         why = Phrase("banned from {nodes}", nodes=nodes)
     else:
@@ -101,30 +107,7 @@ def _summary(incident: Incident, found: Obstacles) -> str:
     away = listed(
         state_of(node) for node in incident.nodes if node.name in absent and node.state not in (None, "online")
     )
-    return Phrase("{why}, and {others}", why=why, others=away) if away else why
-
-
-def _with_attribute(incident: Incident, names: list[str], found: Obstacles) -> Finding | None:
-    """Return that a rule on a node attribute bans a resource from all nodes, such as one on a lost ping target."""
-    if (ban := banning_attribute(incident, names[0])) is None:
-        return None
-    (constraint, attribute), pings = ban, ping_attributes(incident)
-    nodes = [root.node or "" for root in found.roots if not is_of_node(root)]
-    values = ((node, incident.attributes.get(node, {}).get(attribute, Phrase("not set"))) for node in nodes)
-    cause = Phrase(
-        "The location rule {constraint} tests the node attribute {attribute}, which is {values}.",
-        constraint=constraint.id,
-        attribute=attribute,
-        values=listed(Phrase("{value} on {node}", value=value, node=node) for node, value in values),
-    )
-    why = _summary(incident, found)
-    step = Phrase("Check why the attribute has this value:")
-    if attribute in pings:
-        why = Phrase("no node can reach the ping target {hosts}", hosts=pings[attribute] or "").rstrip()
-        step = Phrase("Bring the ping target back, or configure several targets. Then watch the attribute recover:")
-        cause += Phrase(" Because all nodes lost it, the target itself is most likely down.") if nodes[1:] else ""
-    proof = (*quotes(incident, [constraint.source]), *line_of(incident, attribute, ":"))
-    return not_started(incident, names, why, cause, proof, (step, watch_attributes(incident)))
+    return Phrase("{why}, and {others}", why=why, others=away) if away and len(why + away) <= _LONGEST_REASONS else why
 
 
 def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:

@@ -7,12 +7,15 @@ Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_w
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
-from ha_report.diagnosis.impact.booted_nodes import rejoin
+from ha_report.diagnosis.advice.absent_nodes import rejoin
+from ha_report.diagnosis.reason_chain.origins import missing_votes
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes, property_source, serves, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import (
     absence_of,
@@ -28,11 +31,13 @@ from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed, some
+from ha_report.incident.phrases import listed, some
 from ha_report.incident.status_lines import line_of
+from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
+_MOST_VOTERS = 3  # in a headline
 _LOST = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
 _ENDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
@@ -45,18 +50,16 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - of one node's log nothing follows for the cluster
         return
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
-    where = [
-        Phrase("{node} since {time}", node=node, time=clock(end.begin_us)) if end.is_exact else node
-        for node, end in ends.items()
-    ]
     down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
     yield Finding(
         confidence="certain",
-        title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=listed(where)),
-        cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
-        + (Phrase(" Down since then: {resources}.", resources=some(down)) if down else ""),
+        title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=some(nodes)),
+        cause=Phrase("It was shut down cleanly on each of them. Nothing failed."),
         resource=down[0] if down else None,
-        claim=Claim(resources=tuple(down)),
+        claim=Claim(
+            resources=tuple(down),
+            facts=tuple(fact.id for fact in facts_of(incident, Kind.ABSENT, Kind.DOWN) if fact.lasts),
+        ),
         time=utc(max(times, default=None)),
         evidence=quotes(incident, (end.source for end in ends.values())),
         remedy=(Phrase("Start the cluster on each node:"), start_cluster(incident)),
@@ -117,7 +120,10 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     else:
         votes, offline = _votes(incident), [node for node in missing if is_node_up(incident, node) is False]
         cause, remedy = Phrase.joined(_missing_votes(offline, votes)), tuple(_regain_quorum(incident, offline, votes))
-        why = Phrase("this partition has no quorum")
+        why, device = _no_quorum(incident), _of_quorum_device(incident)
+        cause = Phrase.joined([cause, *(link.text + "." for link in device)])
+        remedy += next((link.steps for link in reversed(device) if link.steps), ())
+        lines += quotes(incident, [Source(link.file, link.line) for link in device if link.file and link.line])
         lines += quotes(incident, [votes.sources.get("total_votes") if votes else None])
         lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
     if failed:
@@ -142,6 +148,18 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         )
 
 
+def _no_quorum(incident: Incident) -> Phrase:
+    voters = [reason.node or Phrase("the quorum device") for reason in missing_votes(incident)]
+    if not 0 < len(voters) <= _MOST_VOTERS:
+        return Phrase("this partition has no quorum")
+    return Phrase("this partition has no quorum without {voters}", voters=listed(voters))
+
+
+def _of_quorum_device(incident: Incident) -> list[Reason]:
+    """Return the chain from the quorum device's missing vote to what its daemon reports."""
+    return [link for reason in missing_votes(incident) if reason.node is None for link in links_of(reason)]
+
+
 def _votes(incident: Incident) -> StackFacts | None:
     """Return corosync's own status without quorum, if it has the votes."""
     known = reversed(stack_facts(incident))
@@ -155,8 +173,6 @@ def _missing_votes(offline: list[str], votes: StackFacts | None) -> Iterator[str
     if votes:
         words = {"expected": votes.expected_votes, "total": votes.total_votes}
         yield Phrase("corosync expects {expected} votes but has {total}; it needs more than half.", **words)
-    if votes and votes.device_votes == 0:
-        yield Phrase("The quorum device is not providing a vote.")
 
 
 def _regain_quorum(incident: Incident, offline: list[str], votes: StackFacts | None) -> Iterator[str]:

@@ -6,7 +6,7 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_closer, watch
-from ha_report.diagnosis.impact.scheduler_reasons import Obstacles, bans_on
+from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
@@ -18,6 +18,7 @@ from ha_report.incident.model import PROMOTED, base_name
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
+from ha_report.placement.reasons.pasted import bans_on
 from ha_report.translation import Phrase
 
 
@@ -80,15 +81,12 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
                 nodes=listed(node or "" for node in stopped),
                 promoted=instance.node,
             ),
-            cause=Phrase(
-                "These files do not show why. The list of failed actions at the end of the status output, or the"
-                " node's log, names the operation that failed there."
-            ),
+            cause=Phrase("These files do not show why."),
             resource=name,
             node=stopped[0],
             evidence=line_of(incident, stopped[0] or "", "topped"),
             remedy=(
-                Phrase("Check the failed actions and fail counts:"),
+                Phrase("Check the fail counts:"),
                 watch(incident),
                 *look_closer(incident, name, stopped[0], None),
             ),

@@ -12,7 +12,8 @@ from ha_report.diagnosis.advice import (
     show_configuration,
     show_scores,
 )
-from ha_report.diagnosis.impact.scheduler_reasons import is_held_by_setting, not_listed
+from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
+from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
 from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.rules.held_back.bans import (
     banned_by_failures,
@@ -46,6 +47,7 @@ from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.constraints import Tie, constraints_on
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Claim, Depth, Finding, Topic
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.incident import Incident
@@ -56,8 +58,14 @@ from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed, some
 from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.pasted import not_listed
+from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.times import utc
 from ha_report.translation import Phrase
+
+_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
 
 
 @rule("start-refused", topic=Topic.HELD_BACK)
@@ -89,12 +97,15 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
         else:
             others += [root, *(tie.dependent for tie in dependents)]
     found += [*_with_one_notice(disabled), *unmanaged_by_configuration(incident)]
+    yield from _as_configured(incident)
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)
     yield from left_out_resources(incident)
     explained = {finding.resource for finding in (*found, *disabled)}
     found += waiting(incident, [name for name in waiting_for if name not in explained])
-    found += kept_from_all_nodes(incident, others, only_stated=any(finding.severity == "error" for finding in found))
+    errors = [finding for finding in found if finding.severity == "error"]
+    told = {name for finding in errors for name in finding.claim.resources}
+    found += kept_from_all_nodes(incident, others, told)
     found += [
         *left_by_moves(incident, {finding.resource for finding in (*found, *disabled)}),
         *banned_by_failures(incident),
@@ -109,7 +120,30 @@ def _stopped(incident: Incident) -> list[str]:
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
     failed = {name for name in failed if needs_quorum(incident) or not is_held_by_setting(incident, name)}
     names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
-    return sorted(names, key=lambda name: not serves(incident, name))
+    unintended = (name for name in names if name not in stopped_as_configured(incident))
+    return sorted(unintended, key=lambda name: not serves(incident, name))
+
+
+def _as_configured(incident: Incident) -> Iterator[Finding]:
+    """Yield a notice for each schedule or ticket that keeps resources stopped as it is meant to."""
+    roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(incident).items()}
+    stopped = (name for name in roots if is_down_now(incident, name))
+    for names in grouped(stopped, lambda name: roots[name].element).values():
+        root, state = roots[names[0]], latest(incident)
+        yield Finding(
+            severity="notice",
+            confidence="certain",
+            title=Phrase.counted(
+                "{names} is stopped as configured: {why}",
+                "{names} are stopped as configured: {why}",
+                len(names),
+                names=listed(names, 3),
+                why=next(iter(root_clauses([root])), root.text),
+            ),
+            cause=Phrase("The constraint is {id}.", id=root.element) if root.element else "",
+            evidence=Obstacles(state.file if state else "", (root,), is_after_failure=False).proof(incident),
+            claim=Claim(resources=tuple(names), depth=Depth.ADVICE),
+        )
 
 
 def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
@@ -238,7 +272,7 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
     events = [
         event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
     ]
-    if not events:
+    if not events or any(link.kind in _NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
         return
     naming = constraints_on(incident, name)
     yield Finding(

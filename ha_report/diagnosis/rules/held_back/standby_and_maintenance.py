@@ -10,20 +10,19 @@ from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of, property_source
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.listing import of_node
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Claim, Finding
-from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed, some
+from ha_report.incident.phrases import listed, some
 from ha_report.incident.status_lines import line_of
+from ha_report.incident.wording.statements import holds
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-_SOON = 30_000_000  # microseconds
 
 
 def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
@@ -34,35 +33,35 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
 
 
 def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
-    events = distinct_events(
-        each for each in events_of(incident, "online-status") if (each.node, each.value) == (node, "standby")
-    )
-    ended_us = max((span.end_us for span in history_of(incident).modes.get(node, ()) if not span.lasts), default=0)
-    first = [event for event in events if (event.time_us or ended_us) >= ended_us][:1]  # of this time in standby
-    since_us = first[0].time_us if first else None
-    gaps = (gap for gap in downtime(incident) if since_us and abs(gap.begin_us - since_us) < _SOON)
-    moved = listed(gap.resource for gap in gaps if gap.end_us is not None)
-    went = Phrase(" {resources} moved away.", resources=moved) if moved else ""
+    facts = [fact for fact in of_node(incident, node, Kind.STANDBY) if fact.lasts]
+    statement = holds(facts) if facts else None
+    state = statement.text if statement else Phrase("{node} is in standby", node=node)
     return Finding(
         severity="notice",
         confidence="certain",
-        title=Phrase("{name} is in standby: no resources can run there", name=node)
-        if since_us is None
-        else Phrase(
-            "{name} has been in standby since {time}: no resources can run there", name=node, time=clock(since_us)
-        ),
-        cause=Phrase(
-            "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
-        )
-        if by_failure
-        else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
-        if any(event.reason == "environment" for event in events)
-        else Phrase("An administrator requested this.{went}", went=went),
+        title=Phrase("{state}: no resources can run there", state=state),
+        cause=_why_in_standby(incident, node, by_failure=by_failure),
         node=node,
-        time=utc(since_us),
-        evidence=(*quotes(incident, first), *line_of(incident, node, "tandby"), *_attribute(incident, node)),
+        time=utc(facts[0].time_us) if facts and facts[0].begin.earliest_us else None,
+        claim=Claim(facts=tuple(fact.id for fact in facts)),
+        evidence=(
+            *quotes(incident, statement.sources if statement else ()),
+            *line_of(incident, node, "tandby"),
+            *_attribute(incident, node),
+        ),
         remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
     )
+
+
+def _why_in_standby(incident: Incident, node: str, *, by_failure: bool) -> str:
+    if by_failure:
+        return Phrase("An operation with on-fail=standby failed there.")
+    if any(
+        (each.node, each.value, each.reason) == (node, "standby", "environment")
+        for each in events_of(incident, "online-status")
+    ):
+        return Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.")
+    return Phrase("An administrator requested this.")
 
 
 def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator[str]:

@@ -9,10 +9,12 @@ from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
-from ha_report.incident.phrases import some
+from ha_report.incident.phrases import listed, some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
+
+LONGEST_HEADLINE = 140
 
 
 def down_since(incident: Incident, names: Sequence[str]) -> int | None:
@@ -37,13 +39,7 @@ def not_started(
     """Return the finding "vip and app are not started: ..."."""
     return Finding(
         confidence=confidence,
-        title=Phrase.counted(
-            "{resources} is not started: {why}",
-            "{resources} are not started: {why}",
-            len(names),
-            resources=some(names),
-            why=why,
-        ),
+        title=_headline(names, why),
         cause=cause,
         resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
@@ -53,6 +49,21 @@ def not_started(
         remedy=remedy,
         verify=(watch(incident),),
     )
+
+
+def _headline(names: Sequence[str], why: str) -> str:
+    """Return the title, with as many of the names as fit."""
+    titles = [
+        Phrase.counted(
+            "{resources} is not started: {why}",
+            "{resources} are not started: {why}",
+            len(names),
+            resources=resources,
+            why=why,
+        )
+        for resources in (some(names), listed(names, 3), listed(names, 1))
+    ]
+    return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))
 
 
 def in_maintenance(incident: Incident) -> bool:

@@ -7,7 +7,9 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
-from ha_report.diagnosis.impact.scheduler_reasons import not_listed, promotion_obstacles
+from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
+from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
+from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import configurations, is_promotable, parents_of, primitives_in
@@ -28,6 +30,9 @@ from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, base_n
 from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import unclean_nodes
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.placement.reasons.pasted import not_listed
 from ha_report.translation import Phrase
 
 _TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
@@ -45,22 +50,40 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
     """Yield the clones of which the CIB lets no running instance be promoted."""
     for name, shown in _unpromoted_clones(incident).items():
         found = promotion_obstacles(incident, name)
-        if found is None:
+        if found is None or (found.roots[0].kind == "no-promotion-score" and _has_other_cause(incident, name, found)):
             continue
         following = [other for other in stopped if _follows(incident, other, shown[0].parent or name)]
+        why = next(iter(root_clauses(found.roots[:1]) and root_clauses(found.roots)), found.roots[0].text)
+        title = Phrase("No instance of {clone} is promoted: {why}", clone=name, why=why)
+        longer = title + _waiting_for_one(following)
         is_meant = found.roots[0].kind == "not-to-be-promoted" and not following
         yield Finding(
             severity="notice" if is_meant else "error",
             confidence="likely",
-            title=Phrase("No instance of {clone} is promoted: {why}", clone=name, why=found.roots[0].text)
-            + _waiting_for_one(following),
-            parts=found.parts(incident, found.roots[0].text),
+            title=longer if len(longer) <= LONGEST_HEADLINE else title,
+            parts=found.parts(incident, title),
             resource=name,
             claim=Claim(resources=(name, *following)),
-            evidence=quotes(incident, found.sources(found.roots)),
-            remedy=found.remedy(incident),
+            evidence=found.proof(incident),
+            remedy=(*found.remedy(incident), *_about_scores(incident, found)),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
         )
+
+
+def _has_other_cause(incident: Incident, name: str, found: Obstacles) -> bool:
+    """Say whether missing promotion scores only follow from a failure, a pending fencing or lost quorum."""
+    is_unsettled = needs_quorum(incident) or bool(unclean_nodes(incident))
+    has_failed = found.is_after_failure and any(failure.resource == name for failure in failures(incident))
+    return is_unsettled or (has_failed and found.roots[0].value is None)
+
+
+def _about_scores(incident: Incident, found: Obstacles) -> Iterator[str]:
+    if any(root.kind == "no-promotion-score" for root in found.roots):
+        yield Phrase(
+            "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack"
+            " data. Check them:"
+        )
+        yield watch_attributes(incident)
 
 
 def _waiting_for_one(names: list[str]) -> str:
@@ -171,7 +194,11 @@ def _unpromoted_clones(incident: Incident) -> dict[str, list[ResourceState]]:
             instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(incident, instance.id))
         ):
             found.setdefault(_name_of_all(instance), []).append(instance)
-    return {name: shown for name, shown in found.items() if not any(instance.role in PROMOTED for instance in shown)}
+    return {
+        name: shown
+        for name, shown in found.items()
+        if not any(instance.role in PROMOTED for instance in shown) and name not in stopped_as_configured(incident)
+    }
 
 
 def _name_of_all(instance: ResourceState) -> str:

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import look_at_stall, second_link
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, deciding_timeout
+from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
@@ -136,7 +136,7 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
 
 def _unreachable(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
-    banning = {ban[1] for name in stopped_everywhere(incident) if (ban := banning_attribute(incident, name))}
+    banning = banning_attributes(incident)
     changes = distinct_events(
         each for each in events_of(incident, "attribute-changed") if "ping" in (each.reason or "")
     )

@@ -1,0 +1,102 @@
+"""The agents that set node attributes, and what their values say of a node.
+
+Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, and ethmonitor of resource-agents.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import networking, system, watch_attributes
+from ha_report.incident.configuration import ConfiguredResource
+from ha_report.incident.configuration_lookups import agent_type, configured_resources, machine_facts
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.phrases import alternatives
+from ha_report.placement.reasons.reason import Reason
+from ha_report.translation import Phrase
+
+_PING = ("ping", "pingd")
+OF_CONNECTIVITY = (*_PING, "ethmonitor", "ifspeed")
+_DEFAULT_NAMES = {
+    "ping": "pingd",
+    "pingd": "pingd",
+    "ifspeed": "ifspeed",
+    "ethmonitor": "ethmonitor-{interface}",
+    "attribute": "opa-{id}",
+    "SysInfo": "#health_disk",
+    "HealthCPU": "#health-cpu",
+    "HealthIOWait": "#health-iowait",
+    "HealthSMART": "#health-smart",
+}
+_MOST_TARGETS = 3
+
+
+@per_incident
+def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource]:
+    """Return the resource that sets each node attribute."""
+    found: dict[str | None, ConfiguredResource] = {}
+    for resource in configured_resources(incident):
+        if default := _DEFAULT_NAMES.get(agent_type(resource.agent) or ""):
+            default = default.format(interface=resource.parameters.get("interface", ""), id=resource.id)
+            found.setdefault(resource.parameters.get("name") or default, resource)
+    return found
+
+
+def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reason) -> Reason:
+    """Return what an agent found on a node when it gave an attribute its value."""
+    agent, (file, line) = agent_type(setter.agent), setter.source
+    text = Phrase("{resource} ({agent}) sets {name}", resource=setter.id, agent=agent, name=attribute.name)
+    step = Phrase("Fix what {resource} reports. It then updates {name}:", resource=setter.id, name=attribute.name)
+    steps = step, watch_attributes(incident)
+    reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
+    if agent in _PING:
+        return _of_ping(setter, attribute.value, reason)
+    if agent in OF_CONNECTIVITY and attribute.value == "0":
+        return _of_interface(setter, reason)
+    if agent == "SysInfo" and "min_disk_free" in setter.parameters:
+        return _of_disks(incident, setter, reason)
+    return reason
+
+
+def _of_ping(setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
+    """The value is the number of targets that answer, times the multiplier."""
+    hosts, multiplier = setter.parameters.get("host_list", "").split(), setter.parameters.get("multiplier", "1")
+    words = {"resource": setter.id, "hosts": alternatives(hosts), "node": reason.node}
+    if value == "0":
+        clause = Phrase("{node} cannot reach the ping target {hosts|}", **words)
+    elif multiplier.isdecimal() and value == str(len(hosts) * int(multiplier[:9])):
+        step = Phrase("All ping targets answer. Make the rule agree with the multiplier of {resource}.", **words)
+        return reason._replace(steps=(step,))
+    else:
+        clause = Phrase("{node} cannot reach all ping targets", **words)
+    step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
+    pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MOST_TARGETS] or ["ADDRESS"])
+    return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(step, *pings))
+
+
+def _of_interface(setter: ConfiguredResource, reason: Reason) -> Reason:
+    interface = setter.parameters.get("interface") or setter.parameters.get("iface")
+    clause = Phrase(
+        "{resource} finds {interface|its interface} down on {node}",
+        resource=setter.id,
+        interface=interface,
+        node=reason.node,
+    )
+    steps = Phrase("Bring the interface back up. Check its link:"), networking.INTERFACES.on(reason.node)
+    return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=steps)
+
+
+def _of_disks(incident: Incident, setter: ConfiguredResource, reason: Reason) -> Reason:
+    """SysInfo watches / besides its `disks`."""
+    watched = list(dict.fromkeys([*setter.parameters.get("disks", "").split(), "/"]))
+    words = {"resource": setter.id, "least": setter.parameters["min_disk_free"], "node": reason.node}
+    clause = Phrase("{disks} has less than {least} free on {node}", disks=alternatives(watched), **words)
+    steps = Phrase("Free some space. {resource} then reports the node as healthy again:", **words), system.FREE_SPACE
+    fullest = tuple(_fullest(incident, reason.node, watched))
+    return reason._replace(kind="disk-space", text=clause, clause=clause, steps=steps, because=fullest)
+
+
+def _fullest(incident: Incident, node: str | None, mounts: list[str]) -> Iterator[Reason]:
+    own = (each for name, facts in machine_facts(incident) if name == node for each in facts.file_systems)
+    watched = [each for each in own if each.mount in mounts and not each.of_inodes]
+    for disk in sorted(watched, key=lambda each: each.used_percent)[-1:]:
+        text = Phrase("{mount} is {percent}% full on {node}", mount=disk.mount, percent=disk.used_percent, node=node)
+        yield Reason("disk-use", text, disk.source.line, node=node, file=disk.source.file)

@@ -1,0 +1,63 @@
+"""The last link of a chain: who changed the constraint, setting or file behind a reason, and when."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.changes.change import COMMAND, FILE, SETTING, TICKET, Change
+from ha_report.incident.configuration_lookups import agent_of
+from ha_report.incident.facts.listing import of_resource
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.of_people import change_facts
+from ha_report.incident.incident import Incident
+from ha_report.incident.service_names import programs_of
+from ha_report.incident.wording.statements import began
+from ha_report.placement.reasons.reason import Reason
+
+CHANGE = "change"
+_SETTINGS = {
+    "node-standby": "standby",
+    "node-maintenance": "maintenance",
+    "disabled": "target-role",
+    "opt-in": "symmetric-cluster",
+}
+_MEASURED = ("no-connectivity", "disk-space", "set-by-agent")
+
+
+def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield the latest change to what a reason names, if the files have one."""
+    facts = change_facts(incident)
+    if change := next((each for each in reversed(facts) if _concerns(incident, each, reason)), None):
+        file, line = next(iter(change.sources), (None, None))
+        yield Reason(CHANGE, began(incident, [facts[change]]).text, line, file=file)
+
+
+def last_promotion_us(incident: Incident, name: str) -> int:
+    """Return when an instance of a resource was last promoted; 0 if the files do not show it."""
+    return max((fact.span[0] for fact in of_resource(incident, name, Kind.PROMOTED)), default=0)
+
+
+def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
+    if change.kind == SETTING:
+        return _is_its_setting(change, reason)
+    if change.kind == COMMAND:  # a transient attribute is no part of the configuration
+        words = {word.rpartition("=")[2].strip("'\"") for word in (change.command or "").split()}
+        return reason.kind in ("node-attribute", "health") and {reason.name, reason.value} <= words
+    if change.kind == FILE:
+        return reason.kind == "no-promotion-score" and _is_of_replication(incident, change, reason.resource or "")
+    return change.subject == (reason.name if change.kind == TICKET else reason.element)
+
+
+def _is_its_setting(change: Change, reason: Reason) -> bool:
+    keyword, _, name = (change.name or "").partition(" ")
+    if reason.kind in _MEASURED:
+        return keyword == "params" and change.subject == reason.resource
+    if reason.kind == "capacity":  # any resource can have taken it
+        return (keyword, name) == ("utilization", reason.name) or name == "placement-strategy"
+    if reason.kind == "health" and name.startswith("node-health-"):
+        return True
+    return name == _SETTINGS.get(reason.kind, reason.name) and change.subject in ("", reason.resource, reason.node)
+
+
+def _is_of_replication(incident: Incident, change: Change, name: str) -> bool:
+    """Say whether a file of a replicated service was changed after its last promotion."""
+    is_of_service = any(program in change.subject for program in programs_of(agent_of(incident, name)))
+    return is_of_service and change.time_us > last_promotion_us(incident, name) > 0

@@ -1,0 +1,179 @@
+"""Why resources run nowhere, as the evaluation of the newest CIB shows it, or else a pasted status and configuration.
+
+A failure explains why a resource stopped.  These reasons explain why it stays down, which can be something else.
+"""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
+from ha_report.diagnosis.reason_chain.changes import CHANGE
+from ha_report.diagnosis.reason_chain.for_all_nodes import merged
+from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
+from ha_report.incident.history.service_state import impaired_resources
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Evidence, Source
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.pasted import not_listed, shown_reasons
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, links_of, without_dependencies
+
+_MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
+_AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
+_MOST_LINKS = 6  # that one finding tells
+MOST_REASONS = 4  # in one finding
+BANS = ("left-by-move", "location", "fail-count")
+_STATED = (*BANS, "health")  # the files state these; the others follow from the scheduler's calculation
+
+
+class Obstacles(NamedTuple):
+    """What keeps a resource from all nodes."""
+
+    file: str
+    roots: tuple[Reason, ...]  # for each node the scheduler's reason with its chain, each once; absent nodes last
+    is_after_failure: bool  # a failure of the resource, or of one that it needs, is among the reasons
+    links: tuple[Reason, ...] = ()  # the dependencies by which the roots concern the resource
+
+    def sources(self, reasons: Iterable[Reason]) -> list[Source]:
+        """Return the lines that prove `reasons`."""
+        return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
+
+    def parts(self, incident: Incident, title: str) -> tuple[Part, ...]:
+        """Return the reasons that the title does not have, each with its proof."""
+        chain = merged((*self.links, *(link for root in self.roots for link in links_of(root))))
+        causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MOST_LINKS]
+        changes = [link for link in chain if link.kind == CHANGE][:MOST_REASONS]
+        return tuple(
+            Part(aspect, link.text + ".", quotes(incident, self.sources([link])))
+            for aspect, links in ((Aspect.CAUSE, causes), (Aspect.CHANGED, changes))
+            for link in links
+        )
+
+    def proof(self, incident: Incident) -> tuple[Evidence, ...]:
+        """Return the lines of the chain."""
+        chain = merged(link for root in self.roots[:MOST_REASONS] for link in links_of(root))
+        return quotes(incident, self.sources((*chain, *self.links)))
+
+    def remedy(self, incident: Incident) -> tuple[str, ...]:
+        """Return the steps against all reasons."""
+        steps: list[str] = []
+        roots = [root for root in self.roots if not is_by_design(root)]
+        if all(is_of_node(root) and not remedies(incident, root) for root in roots):
+            roots = [*self.roots]
+        for own in dict.fromkeys(remedies(incident, root) for root in roots[:MOST_REASONS]):
+            is_alike = steps[-len(own) :][:1] == [*own[:1]] and not own[2:]  # one sentence introduces both commands
+            steps += own[1:] if is_alike else own
+        return tuple(steps)
+
+
+@per_incident
+def unintended_outages(incident: Incident) -> frozenset[str]:
+    """Return the resources that are meant to run or to be promoted at the end of the files, and are not known to be."""
+    return impaired_resources(incident).difference(stopped_as_configured(incident))
+
+
+@per_incident
+def outage_chains(incident: Incident) -> dict[str, list[Reason]]:
+    """Return for each resource with an outage all links of its chains in the newest CIB."""
+    found = {}
+    for name in sorted(unintended_outages(incident))[:_MOST_RESOURCES]:
+        firsts = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
+        found[name] = [link for reason in firsts for link in links_of(followed(incident, reason))]
+    return found
+
+
+@per_incident
+def obstacles(incident: Incident) -> dict[str, Obstacles]:
+    """Return the stopped resources that the cluster may start on no node, with the reasons."""
+    stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
+    found = {}
+    for name in [*stopped, *not_listed(incident)][:_MOST_RESOURCES]:
+        answers = latest_answers(incident, name)
+        if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
+            found[name] = _of_answers(incident, answers)
+        elif shown := shown_reasons(incident, name):
+            roots = tuple(followed(incident, reason) for reason in shown)
+            found[name] = Obstacles("", roots, any(map(is_after_failure, shown)))
+    return found
+
+
+def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
+    """Return why no running instance of a resource may be promoted, and why it runs nowhere else; None if one may be."""
+    answers = [
+        answer for answer in latest_answers(incident, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS
+    ]
+    running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS]
+    if not running or not all(answer.reasons and answer.reasons[0].kind in _AGAINST_PROMOTION for answer in running):
+        return None
+    absent = (answer for answer in answers if answer.verdict == NodeVerdict.MAY_NOT_RUN)
+    return _of_answers(incident, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")])
+
+
+def _of_answers(incident: Incident, answers: list[Answer]) -> Obstacles:
+    state, firsts = latest(incident), [_deciding(answer) for answer in answers]
+    roots = dict.fromkeys(root for reason in firsts for root in without_dependencies(reason))
+    failed = any(is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason))
+    links = tuple(reason for reason in firsts if reason not in roots)[:1]
+    chains = tuple(followed(incident, root) for root in sorted(roots, key=_rank))
+    return Obstacles(state.file if state else "", chains, failed, links)
+
+
+def _deciding(answer: Answer) -> Reason:
+    """Return the reason to tell for a node: its state does not matter if the resource is not meant for it."""
+    first = answer.reasons[0]
+    return next(filter(is_by_design, answer.reasons), first) if first.node == answer.node else first
+
+
+def _rank(reason: Reason) -> tuple[bool, bool, bool]:
+    """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
+    return is_by_design(reason), is_of_node(reason), reason.kind != "clone-max"
+
+
+def is_by_design(reason: Reason) -> bool:
+    """Say whether a resource is not meant for this kind of node."""
+    return reason.kind == "remote-node" or {cause.kind for cause in reason.because} == {"built-in-attribute"}
+
+
+def banning_attributes(incident: Incident) -> set[str | None]:
+    """Return the node attributes by which a rule keeps a resource down."""
+    roots = (root for found in obstacles(incident).values() if not found.is_after_failure for root in found.roots)
+    return {link.name for root in roots for link in links_of(root) if link.kind == "node-attribute"}
+
+
+def is_of_node(reason: Reason) -> bool:
+    """Say whether a reason is the state of a node, which the status shows, too."""
+    return reason.kind.startswith("node-")
+
+
+def is_held_by_setting(incident: Incident, name: str) -> bool:
+    """Say whether a resource would stay down even if none of its operations had failed."""
+    found = obstacles(incident).get(name)
+    return found is not None and not found.is_after_failure and can_be_changed(incident, found)
+
+
+def can_be_changed(incident: Incident, found: Obstacles) -> bool:
+    """Say whether each reason has a remedy, unlike a clone with more instances than nodes, or an unknown reason."""
+    return all(
+        root.kind in ("node-away", "remote-node", "remote-offline", "guest-offline") or remedies(incident, root)
+        for root in found.roots
+    )
+
+
+def is_stated(found: Obstacles) -> bool:
+    """Say whether the files state for each node that is up what keeps the resource away."""
+    return found.roots[0].kind in _STATED and all(root.kind in _STATED or is_of_node(root) for root in found.roots)
+
+
+def why_no_failover(found: Obstacles) -> list[Reason]:
+    """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
+    return [
+        root
+        for root in found.roots[:MOST_REASONS]
+        if root.kind == "stopped-after-failure"
+        or not (
+            is_after_failure(root) or is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
+        )
+    ]

@@ -1,0 +1,183 @@
+"""Extends a reason of the scheduler by what lies behind it: an agent, a daemon, a missing node, or a person."""
+
+from collections.abc import Callable, Iterator
+
+from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
+from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
+from ha_report.incident.configuration_lookups import known_nodes, stack_facts
+from ha_report.incident.event_lookups import events_about, time_or_end
+from ha_report.incident.facts.listing import facts_of, of_resource
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_form import bare_message
+from ha_report.incident.model import has_name
+from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.phrases import shortened
+from ha_report.placement.cib.values import is_true
+from ha_report.placement.intended_stops import NO_OWNER
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.nodes import node_reasons
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
+from ha_report.translation import Phrase
+
+_DEEPEST = 8  # links; a rule can ban the very resource that sets its attribute
+
+
+@per_incident
+def followed(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
+    """Return a reason that holds at the end of the files, with its whole chain of causes."""
+    find = _ORIGINS.get(reason.kind) if depth < _DEEPEST else None
+    causes = reason.because or (tuple(find(incident, reason)) if find else ())
+    deeper = (followed(incident, cause, depth + 1) for cause in causes)
+    return reason._replace(because=(*deeper, *last_change(incident, reason)))
+
+
+@per_incident
+def latest_answers(incident: Incident, name: str) -> list[Answer]:
+    """Return the scheduler's answers for a resource in the newest CIB; none without one."""
+    state = latest(incident)
+    return state.explainer().answers(name) if state else []
+
+
+def _why_stopped(incident: Incident, name: str, node: str | None = None) -> list[Reason]:
+    """Return why a resource may not run on a node, or on any cluster node."""
+    answers = [
+        answer for answer in latest_answers(incident, name) if node in (None, answer.node) and answer.node != name
+    ]
+    if any(answer.verdict != NodeVerdict.MAY_NOT_RUN for answer in answers):
+        return []
+    firsts = (reason for answer in answers for reason in answer.reasons[:1])
+    return list(
+        dict.fromkeys(each for each in firsts if each.kind not in ("remote-node", "remote-offline", "guest-offline"))
+    )
+
+
+def _of_attribute(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    setter = attribute_setters(incident).get(reason.name)
+    if setter is None:
+        return
+    is_stopped = reason.node in whereabouts(incident, setter.id).stopped
+    if reason.kind == "health":
+        measured = measurement(incident, setter, reason)
+        yield _without_recovery(incident, reason, measured) if is_stopped else measured
+    elif is_stopped or reason.value is None:
+        yield _not_measured(incident, setter.id, reason, is_stopped=is_stopped)
+    else:
+        yield measurement(incident, setter, reason)
+
+
+def _without_recovery(incident: Incident, health: Reason, measured: Reason) -> Reason:
+    """Return a measurement that no longer changes: bad health stops its own agent, too, without allow-unhealthy-nodes."""
+    words = {"resource": measured.resource, "node": health.node}
+    text = Phrase("{resource} is stopped on {node}, so it cannot report a recovery", **words)
+    if measured.clause:
+        clause = Phrase("{resource} last reported that {state}", state=measured.clause, **words)
+        measured = measured._replace(text=clause, clause=clause)
+    step = Phrase("Fix what {resource} reported. Then delete the attribute, which nothing else resets:", **words)
+    because = *measured.because, Reason("not-measured", text, node=health.node)
+    return measured._replace(because=because, steps=(step, *remedies(incident, health)[1:]))
+
+
+def _not_measured(incident: Incident, setter: str, reason: Reason, *, is_stopped: bool) -> Reason:
+    words = {"resource": setter, "name": reason.name, "node": reason.node}
+    if is_stopped:
+        clause = Phrase("{resource}, which sets {name}, is not running on {node}", **words)
+    else:
+        clause = Phrase("{resource} has not set {name} on {node}", **words)
+    causes = tuple(_why_stopped(incident, setter, reason.node))
+    check = (
+        Phrase("Make sure that {resource} runs on each node. Then check {name}:", **words),
+        watch_attributes(incident),
+    )
+    steps = (remedies(incident, causes[0]) if causes else ()) or check
+    return Reason("not-measured", clause, resource=setter, node=reason.node, because=causes, clause=clause, steps=steps)
+
+
+def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield the agent's last warning since the last promotion that names the node, or else that it logged there."""
+    name, node = reason.resource or "", reason.node or ""
+    starts = (fact.span[0] for fact in of_resource(incident, name, Kind.RAN) if fact.node == node)
+    since_us = max([last_promotion_us(incident, name), *starts])
+    warnings = events_about(incident, [name], "agent-warning", "agent-error")
+    recent = [event for event in warnings if time_or_end(event) >= since_us]
+    naming = [event for event in recent if has_name(event.text, node, of_node=True)]
+    for event in (naming or [event for event in recent if event.writer == node])[-1:]:
+        text = Phrase("The agent reported: {reason}", reason=shortened(bare_message(event.text)))
+        yield Reason("agent-message", text, event.line, file=event.file)
+
+
+def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    state, ticket = latest(incident), reason.name or ""
+    recorded = state.situation.moment.tickets.get(ticket, {}) if state else {}
+    held = (fact.span[0] for fact in facts_of(incident, Kind.TICKET) if fact.detail == ticket)
+    if is_true(recorded.get("granted")):
+        clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
+        steps = (
+            Phrase("Activate the ticket when this site is ready:"),
+            cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
+        )
+        yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
+    elif problems := list(_daemon_reports(incident, "boothd", max(held, default=0))):
+        yield problems[0]._replace(clause=problems[0].text)
+    elif recorded.get("owner") in NO_OWNER:
+        clause = Phrase("booth has granted the ticket {ticket} to no site", ticket=ticket)
+        yield Reason("ticket-unowned", clause, clause=clause)
+    elif "owner" in recorded:
+        steps = Phrase("Check which site holds the ticket:"), cluster_daemons.BOOTH_TICKETS
+        yield Reason("ticket-owned", Phrase("booth has granted the ticket, and decides where it goes"), steps=steps)
+
+
+def _daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
+    """Yield the problems that a daemon reported since a time, the gravest first, and of those the latest."""
+    own = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
+    recent = (problem for problem in own if time_or_end(problem.events[-1]) >= since_us)
+    for problem in sorted(recent, key=lambda each: (each.severity != "error", -(each.last_us or 0))):
+        names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
+        steps = tuple(lines_of(incident, problem.symptom.remedy, names))
+        yield Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
+
+
+def missing_votes(incident: Incident) -> Iterator[Reason]:
+    """Yield the nodes and the quorum device whose votes a partition lacks."""
+    for node in known_nodes(incident):
+        if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
+            yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
+    for facts in [each for each in stack_facts(incident) if each.quorate is False and each.device_votes == 0][-1:]:
+        (file, line), causes = facts.sources["device_votes"], tuple(_daemon_reports(incident, "corosync-qdevice", 0))
+        check = (
+            Phrase("Check on each node whether the device is connected, and if not, why:"),
+            cluster_daemons.QDEVICE_STATUS,
+        )
+        text = Phrase("The quorum device is not providing a vote")
+        yield Reason("missing-device-vote", text, line, file=file, because=causes[:1], steps=() if causes else check)
+
+
+def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield the nodes that have to be fenced before a planned start (`requires` in Pacemaker Explained)."""
+    state = latest(incident)
+    for node in state.situation.moment.nodes if state and reason.name == "requires" else ():
+        if state and node.unclean and not node.is_guest:
+            text = Phrase("The start waits until {node} is fenced", node=node.name)
+            lost = next(node_reasons(state.situation.moment, node))
+            yield Reason("fencing-pending", text, node=node.name, because=(lost,))
+
+
+def _of_connection(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    yield from _why_stopped(incident, reason.resource or "")
+
+
+_ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {
+    "node-attribute": _of_attribute,
+    "health": _of_attribute,
+    "no-promotion-score": _of_promotion_score,
+    "ticket": _of_ticket,
+    "no-quorum": lambda incident, _reason: missing_votes(incident),
+    "remote-offline": _of_connection,
+    "guest-offline": _of_connection,
+    "starts": _pending_fencing,
+}

@@ -1,0 +1,103 @@
+"""Resources that are stopped, or not promoted, as their configuration intends: by a schedule, or at a passive site.
+
+Source: `pcmk_write_ticket_atomic()` of booth, which records the site that holds a ticket as its `owner`.
+"""
+
+from ha_report.incident.changes.change import TICKET
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
+from ha_report.incident.facts.listing import facts_of, of_resource
+from ha_report.incident.facts.model import Kind
+from ha_report.incident.history.last_state import is_down_now, promoted_nowhere
+from ha_report.incident.history.service_state import ServiceState, impaired_resources, service_state
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.knowledge.base import daemon_symptoms
+from ha_report.placement.cib.values import is_true
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, links_of, roots_of_reason
+
+NO_OWNER = ("0", "-1")
+_NEVER_THERE = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
+_MOST_RESOURCES = 100  # each takes a walk through all others
+
+
+def present_state(incident: Incident) -> ServiceState:
+    """Return the state of all services, in which those that are stopped as configured are no outages."""
+    return service_state(incident, frozenset(stopped_as_configured(incident)))
+
+
+@per_incident
+def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
+    """Return the primitives that are not meant to run or to be promoted now, each with the reason."""
+    state = latest(incident) if impaired_resources(incident) else None
+    if state is None:
+        return {}
+    moment = state.situation.moment
+    if not (any(each.rule for each in moment.locations) or any(each.tickets for each in moment.by_id.values())):
+        return {}
+    explainer, unpromoted, found = state.explainer(), promoted_nowhere(incident), {}
+    for name in sorted(impaired_resources(incident))[:_MOST_RESOURCES]:
+        answers = explainer.answers(name) if name in unpromoted or is_down_now(incident, name) else []
+        running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
+        if reason := _intended_reason(incident, name, running or answers):
+            found[name] = reason
+    return found
+
+
+def _intended_reason(incident: Incident, name: str, answers: list[Answer]) -> Reason | None:
+    """Return the schedule or ticket that keeps a resource from each node on which it could ever run."""
+    found = None
+    for answer in answers:
+        intended = next((reason for reason in answer.reasons if _is_intended(incident, name, reason)), None)
+        roots = (root for reason in answer.reasons for root in roots_of_reason(reason))
+        is_excluded = any(root.kind in _NEVER_THERE or root.kind.startswith("node-") for root in roots)
+        if intended is None and (not is_excluded or _is_scheduled_for(answer, answers)):
+            return None
+        found = found or intended
+    return found
+
+
+def _is_scheduled_for(answer: Answer, answers: list[Answer]) -> bool:
+    """Say whether a schedule bans the other nodes, and only its own state keeps the resource from this one."""
+    own = {root.kind for reason in answer.reasons for root in roots_of_reason(reason)}
+    kinds = {root.kind for other in answers for reason in other.reasons for root in roots_of_reason(reason)}
+    return "schedule" in kinds and own.isdisjoint(_NEVER_THERE)
+
+
+def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
+    roots = list(roots_of_reason(reason))
+    if tickets := [root.name or "" for root in roots if root.kind == "ticket"]:
+        return all(_is_passive_site(incident, name, ticket) for ticket in tickets)
+    return any(root.kind == "schedule" for root in roots) and not _was_interrupted(incident, name, reason)
+
+
+def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
+    """Say whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
+    runs = of_resource(incident, name, Kind.RAN)
+    if any(down.lasts and down.how == "failure" for down in of_resource(incident, name, Kind.DOWN)):
+        return True
+    constraints = {link.element for link in links_of(reason)}
+    edits = (change.time_us for change in changes_of(incident) if change.subject in constraints)
+    return bool(runs) and any(runs[-1].span[0] <= time_us <= runs[-1].span[1] for time_us in edits)
+
+
+def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
+    """Say whether booth has given a ticket to another site in good order, or else this site never had it."""
+    state = latest(incident)
+    recorded = state.situation.moment.tickets.get(ticket) if state else None
+    if recorded is None or is_true(recorded.get("granted")):  # unknown to the cluster, or in standby
+        return False
+    if "owner" in recorded:
+        return recorded["owner"] not in NO_OWNER and not _was_lost(incident, ticket)
+    return "last-granted" not in recorded and not of_resource(incident, name, Kind.RAN)
+
+
+def _was_lost(incident: Incident, ticket: str) -> bool:
+    """Say whether this site held a ticket until booth reported an error, or somebody revoked it behind booth's back."""
+    held = [fact for fact in facts_of(incident, Kind.TICKET) if fact.detail == ticket]
+    changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]
+    if changes and changes[-1].user and "crm_ticket" in (changes[-1].command or ""):
+        return True
+    rows = [row for row in daemon_symptoms() if "boothd" in row.programs and row.severity == "error"]
+    events = between(events_of(incident, "daemon-warning"), held[-1].span[0], END_OF_TIME) if held else []
+    return any(event.program in row.programs and row.search(event.text) for event in events for row in rows)

@@ -1,0 +1,161 @@
+"""The scheduler's reasons where there is no whole CIB, but a pasted status and configuration."""
+
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cib_tree import Element
+from ha_report.incident.configuration import Constraint
+from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
+from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
+from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.hidden_resources import hidden_resources
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Evidence, FailCount, NodeState, Source, base_name
+from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.status_lines import line_of
+from ha_report.placement.cib.elements import Implied
+from ha_report.placement.cib.rules import Circumstances, is_met
+from ha_report.placement.cib.values import INFINITY, score_of
+from ha_report.placement.reasons.conditions import condition_reasons
+from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
+from ha_report.times import instant
+from ha_report.translation import Phrase
+
+_EXPRESSION = when_used(
+    r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"
+    r"(?:(?P<type>integer|number|string|version)[: ]\s*)?'?(?P<value>[\w.-]+)"
+)
+_ALL = when_used(r"\band\b|boolean-op=and")
+
+
+def not_listed(incident: Incident) -> list[str]:
+    """Return the resources that constraints ban from all nodes, and that a status of only the active ones leaves out."""
+    if hidden_resources(incident) is None:
+        return []
+    shown = {base_name(name) for state in incident.resources for name in (state.id, state.parent) if name}
+    names = dict.fromkeys(
+        name for row in constraints(incident, "location") for name in row.resources if name not in shown
+    )
+    return [name for name in names if all(any(bans_on(incident, name, node.name)) for node in incident.nodes)]
+
+
+def shown_reasons(incident: Incident, name: str) -> list[Reason]:
+    """Return for each node why a resource may not run there; nothing unless each node that is up has a reason."""
+    up = [node.name for node in incident.nodes if (node.state or "online") == "online"] or known_nodes(incident)
+    found = [reason for node in up if (reason := next(_reasons(incident, name, node), None))]
+    away = [node for node in incident.nodes if node.name not in up]
+    states = [Reason("node-away", state_of(node), node=node.name) for node in away]
+    return [*found, *states] if found and len(found) == len(up) else []
+
+
+def _reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+    yield from _fail_counts(incident, name, node)
+    yield from bans_on(incident, name, node)
+    properties = properties_of(incident)
+    if properties.get("node-health-strategy", "none" if properties else None) != "none":
+        for attribute, line in _red_health(incident, node):
+            yield _at(health_reason(name, node, attribute, "red", None), line)
+    if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(incident, "location"):
+        text = Phrase(
+            "In such a cluster, a resource runs only on nodes that a location constraint gives a score of 0 or more"
+        )
+        yield _at(Reason("opt-in", text), property_source(incident, "symmetric-cluster"))
+
+
+def _at(reason: Reason, place: Source | Evidence | None) -> Reason:
+    return reason._replace(file=place.file, line=place.line) if place else reason
+
+
+def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+    """Yield the location constraints that ban a resource, or its group or clone, from a node."""
+    names = holder_names(incident, name)
+    for ban in constraints_on(incident, name, "location"):
+        if ban.score in MINUS_INFINITY and not is_of_promotion(ban) and _applies(incident, ban, node):
+            holder = next(resource for resource in ban.resources if resource in names)
+            conditions = condition_reasons(_rule_of(ban), _circumstances(incident, node), node)
+            because = tuple(_with_shown_value(incident, condition) for condition in conditions if ban.node is None)
+            yield _at(ban_reason(ban.id, holder, node, None), ban.source)._replace(because=because)
+
+
+def _with_shown_value(incident: Incident, condition: Reason) -> Reason:
+    lines = line_of(incident, condition.name or "", f": {condition.value}")
+    return _at(condition._replace(line=None), next(iter(lines), None))
+
+
+def _circumstances(incident: Incident, node: str) -> Circumstances:
+    """Return what a rule sees on a node; no status lists the built-in attributes."""
+    is_guest = any(each.name == node and "guest" in each.roles for each in incident.nodes)
+    kind = "container" if is_guest else "remote" if node in remote_nodes(incident) else "cluster"
+    built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == incident.cluster.dc).lower()}
+    return Circumstances(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
+
+
+def _applies(incident: Incident, constraint: Constraint, node: str) -> bool:
+    """Say whether a constraint names a node, or its rule is met there; a status need not list the attributes."""
+    if constraint.node is not None or not incident.attributes:
+        return constraint.node == node
+    rule = _rule_of(constraint)
+    return bool(rule.children) and is_met(rule, _circumstances(incident, node))
+
+
+def _rule_of(constraint: Constraint) -> Element:
+    """Return the comparisons of node attributes in a constraint, as a CIB has them."""
+    expressions: list[Element] = []
+    for found in _EXPRESSION.finditer(constraint.text):
+        comparison = {key: value for key, value in found.groupdict().items() if value}
+        test = {"attribute": found["name"], "operation": found["test"]}
+        expressions.append(Implied("expression", test if found["test"] else comparison, constraint.source.line))
+    operator = "and" if _ALL.search(constraint.text) else "or"
+    return Implied("rule", {"boolean-op": operator}, constraint.source.line, expressions)
+
+
+@per_incident
+def _fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
+    """Return the fail counts of the last snapshot by resource and node."""
+    found: dict[tuple[str, str], list[FailCount]] = {}
+    for count in incident.fail_counts:
+        found.setdefault((base_name(count.resource), count.node), []).append(count)
+    return found
+
+
+def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+    for count in (
+        each for holder in holder_names(incident, name) for each in _fail_counts_of(incident).get((holder, node), ())
+    ):
+        is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
+        if is_reached:
+            words = {"resource": name, "node": node, "count": count.value}
+            text = Phrase(
+                "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
+            )
+            line = next(iter(line_of(incident, name, "fail-count")), None)
+            yield _at(Reason("fail-count", text, resource=name, node=node), line)
+
+
+@per_incident
+def _red_health(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
+    """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
+    of_node = (event for event in events_of(incident, "attribute-changed") if event.node == node)
+    changes = distinct_events(event for event in of_node if (event.reason or "").startswith("#health"))
+    logged = {event.reason or "": (event.value, Source(event.file, event.line)) for event in changes}
+    found: list[tuple[str, Source | Evidence | None]] = [
+        (name, source) for name, (value, source) in logged.items() if value == "red"
+    ]
+    for name, value in incident.attributes.get(node, {}).items():
+        if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
+            found.append((name, next(iter(line_of(incident, name, value)), None)))
+    return found
+
+
+def state_of(node: NodeState) -> str:
+    """Return the state of a node as a sentence: "node02 is in standby"."""
+    state = node.state or ""
+    if state.startswith("standby"):
+        return Phrase("{node} is in standby", node=node.name)
+    if state == "maintenance":
+        return Phrase("{node} is in maintenance", node=node.name)
+    return (
+        Phrase("{node} is offline", node=node.name)
+        if state.lower() == "offline"
+        else Phrase("{node} is {state}", node=node.name, state=state)
+    )
