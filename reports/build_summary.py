@@ -4,14 +4,16 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now, whereabouts
-from ha_report.incident.history.service_state import down_resources, service_state
+from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, base_name
+from ha_report.placement.intended_stops import present_state
 from ha_report.times import utc
 from reports.answer import answer_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_names
+from reports.safety import other_causes, safety_parts
 from reports.summary_data import AnswerPart, FailureGroup, Summary, Verdict
 from reports.verdict import chapter_tabs, verdict_of
 
@@ -30,7 +32,7 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
     """Return the summary without proofs, and with the numbers that lines have in the texts that were read."""
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
-    window, state = (utc(begin), utc(end)), service_state(incident)
+    window, state = (utc(begin), utc(end)), present_state(incident)
     verdict = verdict_of(incident, findings, failure_groups, state)
     tabs = chapter_tabs(incident, findings, verdict)
     answer = answer_of(
@@ -55,6 +57,8 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
         findings=tuple(findings),
         proofs={},
         chapters=tabs,
+        safety=safety_parts(incident, state),
+        other_causes=other_causes(findings, verdict),
         running=_running(incident),
     )
 

@@ -9,6 +9,7 @@ import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from ha_report.incident.history.service_state import Outage
 from ha_report.times import SECOND, utc
 from reports.control_characters import encodable
 from reports.formatting import LINES_AT_ONCE, each_once, iso_time, iso_times
@@ -157,7 +158,7 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
                 "why": outage.cause and outage.cause.value,
                 "group": outage.group,
             }
-            for outage in state.outages
+            for outage in (*state.outages, *_fencing_outages(state))
         ],
         "recovered": [
             {"resource": recovery.name, "seconds": recovery.longest_us / SECOND, "on_request": recovery.is_requested}
@@ -176,9 +177,15 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
             for service in state.flapping
         ],
         "disabled": list(state.disabled),
+        "stopped_as_configured": list(state.stopped_as_configured),
         "fence_devices_down": list(state.fence_devices_down),
         "partitions": [list(side) for side in state.members.sides],
     }
+
+
+def _fencing_outages(state: ServiceState) -> list[Outage]:
+    """Return the fence devices as outages if all of them have failed: fencing itself is then out of service."""
+    return [Outage(name, "down", None, None) for name in state.fence_devices_down if state.is_fencing_down]
 
 
 def iso(time: datetime | None) -> str | None:

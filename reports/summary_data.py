@@ -104,6 +104,8 @@ class Summary:
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
     chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
+    safety: tuple[AnswerPart, ...] = ()  # what still runs, and what protection is gone
+    other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
     running: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
@@ -120,9 +122,8 @@ class Summary:
         """The other findings that a first screen names: errors that last, or all on the past where none leads."""
         if self.verdict.finding is None and not self.verdict.is_healthy:
             return tuple(found for found in self.findings if not found.claim.is_about_future)
-        return tuple(
-            found for found in self.other_findings if found.severity == "error" and found.claim.over_us is None
-        )
+        errors = (found for found in self.other_findings if found.severity == "error" and found.claim.over_us is None)
+        return (*self.other_causes, *(found for found in errors if found not in self.other_causes))
 
     @cached_property
     def in_local_time(self) -> "Self":

@@ -24,7 +24,7 @@ _RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT)  # their parts are one paragraph
 
 def answer(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield what is down now; a line for each kind of trouble, then the rest."""
-    for part in report.answer:
+    for part in (*report.answer, *report.safety):
         if part.kind in ANSWER_STYLES:
             yield from terminal.wrapped(part.whole, "", "  ", ANSWER_STYLES[part.kind])
     rest = (terminal.say.text(part.whole) for part in report.answer if part.kind not in ANSWER_STYLES)

@@ -37,7 +37,7 @@ DIAGNOSIS = (
     ("investigation",),
     ("placement_remedies", "explained_finding", "equal_failures", "checks"),
     ("reason_chain",),
-    ("impact", "outage_claims", "node_answers"),
+    ("impact", "outage_claims", "settled_claims", "node_answers"),
     ("build_finding", "graph", "ranking"),
     ("wording", "recurrences"),
     tuple(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py")),

@@ -11,9 +11,11 @@ import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
 from ha_report.diagnosis.graph import Edge
 from ha_report.diagnosis.impact.past_troubles import as_of_now, with_restoring_steps
+from ha_report.diagnosis.outage_claims import with_outages
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.recurrences import recurrences
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.settled_claims import settled
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.diagnosis.wording import findings_in_words
 from ha_report.incident.finding import Depth, Finding, Topic
@@ -60,7 +62,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept: dict[int, Finding] = {}
 
     def add(found: Iterable[Finding]) -> None:
-        for finding in [as_of_now(each) for each in found]:
+        for finding in [with_outages(incident, as_of_now(settled(incident, each))) for each in found]:
             kept[len(claims)] = finding
             claims.append(finding)
 

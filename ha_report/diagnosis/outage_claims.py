@@ -21,7 +21,8 @@ def with_outages(incident: Incident, finding: Finding) -> Finding:
     if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _ran_since(incident, finding)):
         return finding
     names = set(affected_resources(incident, finding))
-    subjects = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
+    subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
+    subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
     names.update(name for subject in subjects for name in _waiting_for(incident).get(subject, ()))
     return finding._replace(claim=claim._replace(outages=tuple(sorted(names & down))))
 
@@ -32,13 +33,15 @@ def _ran_since(incident: Incident, finding: Finding) -> bool:
 
 
 @per_incident
-def _waiting_for(incident: Incident) -> dict[str | None, set[str]]:
-    """Return the resources that are down, by the failed resources and the lost nodes in their chains."""
-    found: dict[str | None, set[str]] = {}
+def _waiting_for(incident: Incident) -> dict[object, set[str]]:
+    """Return the resources that are down, by the failed resources, lost nodes and lines of daemons in their chains."""
+    found: dict[object, set[str]] = {}
     for name, links in outage_chains(incident).items():
         for link in links:
             if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
                 found.setdefault(link.node, set()).add(name)
+            elif link.kind == "daemon-problem":
+                found.setdefault((link.file, link.line), set()).add(name)
             elif is_after_failure(link):
                 found.setdefault(link.resource, set()).add(name)
     return found

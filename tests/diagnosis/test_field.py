@@ -8,6 +8,8 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
+from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.placement.moments import latest
 from ha_report.reading import read_incident
 from ha_report.times import named_zone
 from reports import json_report
@@ -31,6 +33,17 @@ def scorer():
     return runpy.run_path(str(SHARED / "score_causes.py"))
 
 
+def explains_state(incident, report):
+    """Say whether the first finding is about a service that is down, or a lasting trouble of a node or the cluster."""
+    down = {
+        name for each in report.state.outages if each.trouble == "down" for name in primitives_in(incident, each.name)
+    }
+    if not down or not any(down.intersection(finding.claim.outages) for finding in report.findings):
+        return not down or latest(incident) is None  # without a CIB, the files may hold no reason
+    first = report.findings[0]
+    return bool(down.intersection(first.claim.outages)) or not (first.resource or first.claim.over_us)
+
+
 def examined(name, options):
     """Return report.json of a case, its commands that do harm, and where its outputs disagree."""
     zone = named_zone(options[options.index("--timezone") + 1]) if "--timezone" in options else None
@@ -40,10 +53,12 @@ def examined(name, options):
             report = full_report(incident, findings) if is_pasted else build_report(incident, findings, version="0")
             harms = harms_of_report(incident, findings) if name.startswith(SAFE) else []
             differing = list(disagreements(incident, report)) if is_pasted else []
+            is_explained = explains_state(incident, report)
     except UserError:
         return scorer()["NO_REPORT"], [], []
     assert without_facts(report) == []
     assert report.verdict.finding in (None, *report.findings[:1])
+    assert is_explained, "the first finding does not explain the first state line"
     return json.loads(json.dumps(json_report.without_events(report))), harms, differing
 
 

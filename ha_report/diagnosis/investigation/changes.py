@@ -118,6 +118,8 @@ def _with_touching(incident: Incident, finding: Finding) -> Finding:
     claim = finding.claim
     if claim.is_about_future or claim.depth is Depth.ADVICE or claim.topic in (Topic.MISSING_DATA, Topic.OLD_RECORD):
         return finding
+    if claim.topic is Topic.HELD_BACK and any(part.aspect is Aspect.CHANGED for part in finding.parts):
+        return finding  # its chain of reasons has led to them
     if finding.time is None and claim.topic is not Topic.HELD_BACK:
         return finding
     time_us = microseconds(finding.time) if finding.time else END_OF_TIME

@@ -4,11 +4,11 @@ from collections.abc import Callable, Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
-from ha_report.incident.configuration_lookups import known_nodes, stack_facts
+from ha_report.incident.configuration_lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
 from ha_report.incident.facts.listing import facts_of, of_resource
 from ha_report.incident.facts.model import Kind
@@ -137,9 +137,13 @@ def _daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator
     own = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
     recent = (problem for problem in own if time_or_end(problem.events[-1]) >= since_us)
     for problem in sorted(recent, key=lambda each: (each.severity != "error", -(each.last_us or 0))):
-        names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
-        steps = tuple(lines_of(incident, problem.symptom.remedy, names))
-        yield Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
+        yield _report(incident, problem)
+
+
+def _report(incident: Incident, problem: DaemonProblem) -> Reason:
+    names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
+    steps = tuple(lines_of(incident, problem.symptom.remedy, names))
+    return Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
 
 
 def missing_votes(incident: Incident) -> Iterator[Reason]:
@@ -168,7 +172,22 @@ def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
 
 
 def _of_connection(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    yield from _why_stopped(incident, reason.resource or "")
+    """Yield why the connection to a remote node is down, or the resource in which a guest node runs."""
+    name = reason.resource or ""
+    causes = _why_stopped(incident, name)
+    since_us = max((fact.span[0] for fact in of_resource(incident, name, Kind.RAN)), default=0)
+    own = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
+    if not causes or any(map(is_after_failure, causes)):
+        yield from (_report(incident, problem) for problem in own if time_or_end(problem.events[-1]) >= since_us)
+    yield from causes
+
+
+def remote_node_of(incident: Incident, problem: DaemonProblem) -> str | None:
+    """Return the remote node that a daemon's report names, by its name or its address."""
+    for node in sorted(remote_nodes(incident)):
+        if not {node, (parameters_of(incident, node) or {}).get("server", node)}.isdisjoint(problem.names.values()):
+            return node
+    return None
 
 
 _ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {

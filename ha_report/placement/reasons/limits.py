@@ -145,7 +145,13 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
     name = shown_name(resource)
     alike = [part for part in resource.top.walk() if shown_name(part) == name] if not resource.unique else [resource]
     for ban in (ban for instance in alike for ban in instance.bans if ban.node is node and ban.why in _HERE):
-        text = with_words(_HERE[ban.why], resource=name, node=node.name, result=_RESULTS.get(ban.rc, "unknown error"))
+        is_rejected = ban.why == "probe-failed" and ban.rc == OcfRc.INVALID_PARAM  # nothing is missing
+        text = with_words(
+            _HERE["hard-error" if is_rejected else ban.why],
+            resource=name,
+            node=node.name,
+            result=_RESULTS.get(ban.rc, "unknown error"),
+        )
         yield Reason(ban.why, text, ban.line, resource=name, node=node.name)
     reached = next((instance for instance in alike if is_worn_out(moment, instance, node)), None)
     if reached is not None:

@@ -69,10 +69,11 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[s
                 key = tuple((root.kind, root.line, root.node) for root in found.roots)
                 groups.setdefault(key, (found, []))[1].append(name)
     for found, names in groups.values():
-        yield _finding(incident, names, found)
+        yield finding_on_obstacles(incident, names, found)
 
 
-def _finding(incident: Incident, names: list[str], found: Obstacles) -> Finding:
+def finding_on_obstacles(incident: Incident, names: list[str], found: Obstacles) -> Finding:
+    """Return the finding whose title joins the stopped resources to the root of their chain."""
     why, confidence = _summary(incident, found), "certain" if is_stated(found) else "likely"
     sources: list[Source | None] = []
     if found.roots[0].kind == "health":
