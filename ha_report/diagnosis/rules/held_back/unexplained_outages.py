@@ -1,0 +1,39 @@
+"""Services that are down at the end of the files, and that no other finding is about."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.diagnosis.advice import show_scores
+from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, unintended_outages
+from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
+from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Depth, Finding, Topic
+from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.incident import Incident
+from ha_report.placement.moments import latest
+from ha_report.translation import Phrase
+
+
+@rule("service-down", topic=Topic.HELD_BACK, after_others=True)
+def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Say what the scheduler makes of a service that is down, if no other finding explains that."""
+    explained = {name for finding in findings for name in finding.claim.outages}
+    down = sorted(name for name in unintended_outages(incident) - explained if is_down_now(incident, name))
+    for first, ties in roots_of(incident, down).items() if down and latest(incident) else ():
+        names = [first, *(tie.dependent for tie in ties)]
+        found = obstacles(incident).get(first)
+        if found and all(root.kind != "unexplained" for root in found.roots):
+            yield finding_on_obstacles(incident, names, found)
+        elif not explained:
+            yield _without_obstacle(incident, names)
+
+
+def _without_obstacle(incident: Incident, names: list[str]) -> Finding:
+    is_planned = any(link.kind == "starts" for link in outage_chains(incident).get(names[0], ()))
+    why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
+    proof = quotes(incident, whereabouts(incident, names[0]).sources[:1])
+    steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(incident)
+    finding = not_started(incident, names, why, "", proof, steps, confidence="likely")
+    return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))
