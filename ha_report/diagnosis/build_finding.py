@@ -13,6 +13,7 @@ from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_o
 from ha_report.diagnosis.impact.from_facts import explaining
 from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
 from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
@@ -187,7 +188,8 @@ def _has_cause(explanation: Explanation) -> bool:
 def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> Frame:
     def title_for(clause: str) -> str:
         title = failure_title(failures, clause)
-        return Phrase("The fence device {title}", title=title) if failures[0].is_fence_device else title
+        of_device = Phrase("The fence device {title}", title=title)
+        return of_device if failures[0].is_fence_device and len(of_device) <= LONGEST_HEADLINE else title
 
     is_fault = explanation.fault is not None and (explanation.known is None or explanation.fault is explanation.cause)
     before = possibly_running(incident, failures) if is_fault and failures[0].operation == "stop" else ()

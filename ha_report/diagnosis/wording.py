@@ -8,6 +8,7 @@ from ha_report.diagnosis.explained_finding import also_relevant
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.impact.from_facts import explaining, with_impact
 from ha_report.diagnosis.investigation.changes import with_changes
+from ha_report.diagnosis.investigation.headlines import fitted
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
@@ -102,6 +103,7 @@ def _add_once(
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
+    finding = finding._replace(title=fitted(finding.title))
     told: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
         if part not in told and not (

@@ -9,6 +9,7 @@ CLOCKS = 2 * SECOND  # between the lines of two nodes on one moment, rounding in
 ONE_MOMENT = 3 * SECOND  # the daemons of all nodes log one event within this time
 ZONE_STEP = 900 * SECOND  # time zones differ by multiples of this
 LOG_LINES_APART = 60 * SECOND  # daemons write their lines out of order by less than this
+PERIODIC_REPORT = 60 * SECOND  # the controller reports a high load, and a logger its dropped lines, twice a minute
 COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
 ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 WRONG_CLOCKS = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ

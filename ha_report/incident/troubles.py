@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident, per_incident
@@ -20,7 +20,6 @@ from ha_report.times import SECOND, microseconds
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
 _SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
-_CLOCKS = 5 * SECOND  # between those of two nodes
 _JUST_BEFORE = 30 * SECOND  # no line shows until when a daemon, a device or a node was well
 
 
@@ -118,11 +117,3 @@ def of_reports(
         named={"time": clock(first.time_us), **named},
         lasts=False if is_over else None,
     )
-
-
-def of_lost_node(incident: Incident, node: str, time_us: int) -> Trouble:
-    """Return the trouble of a node that left without a shutdown; sbd says why before it resets one."""
-    is_up = is_node_up(incident, node)
-    lasts = None if is_up is None else not is_up
-    period = Period(time_us - _JUST_BEFORE, time_us + _CLOCKS)
-    return Trouble(TroubleKind.LOST_NODE, None, node, time_us, period, "sbd", frozenset({"sbd"}), lasts=lasts)

@@ -14,8 +14,8 @@ from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.told_facts import fact_parts, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, logged_during, quotes
-from ha_report.incident.facts.listing import during, following
-from ha_report.incident.facts.model import Kind, order_of
+from ha_report.incident.facts.listing import during
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
@@ -28,6 +28,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _SIGNS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
+_CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _SEVERAL = 2
 _MOST_NAMED = 5
 _TRACE = 70  # lines of a kernel's report after its first
@@ -163,11 +164,8 @@ def _bug(incident: Incident, event: Event) -> Finding:
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
-    away = during(incident, (event.time_us, event.time_us), Kind.ABSENT) if event.time_us else []
-    others = [absent for absent in away if absent.node != event.writer and order_of(absent) <= (event.time_us or 0)]
-    fenced = (
-        following(incident, others[-1], Kind.FENCED) if others else []
-    )  # a shared file system then replays its journal
+    earlier = during(incident, (0, event.time_us or 0), Kind.FENCED)[-1:]  # a shared file system then replays a journal
+    fenced = [fact for fact in earlier if frame and frame.module.startswith(_CLUSTER_MODULES)]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )

@@ -44,7 +44,7 @@ def _why(incident: Incident, group: list[Failure]) -> Finding:
         ),
         parts=(
             *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), words=words)] if words else ()),
-            *([Part(Aspect.IMPACT, also_failed)] if inside else ()),
+            *([Part(Aspect.MEANING, also_failed)] if inside else ()),
         ),
         remedy=(
             Phrase(

@@ -160,7 +160,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         resource=first.resource,
         nodes=nodes,
     )
-    outcome = [Part(Aspect.IMPACT, only_probe)] if runs_elsewhere(incident, first) else []
+    outcome = [Part(Aspect.MEANING, only_probe)] if runs_elsewhere(incident, first) else []
     other = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = programs_of(first.agent)

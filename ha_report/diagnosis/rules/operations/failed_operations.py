@@ -16,7 +16,6 @@ from ha_report.diagnosis.build_finding import (
     possibly_running,
     related_failures,
 )
-from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
@@ -207,16 +206,12 @@ def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: b
     state = None if reason else _STATES.get((first.operation, first.rc))
     answer = None if reason or state else meaning_of(first)
     clause = reason or state or (answer and answer.title)
-    has_outcome = first.operation == "stop" or (first.operation == "demote" and _followed(incident, failures))
     is_bare = clause is None and is_last_resort
     return Finding(
         confidence="possible" if is_bare or (is_last_resort and not first.agent_type) else _confidence(first, reason),
         title=failure_title(failures, clause or _result(first)),
         cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
-        parts=(
-            *(failed_alike(incident, first) if is_bare else ()),
-            *(blocked_or_fenced(incident, first) if has_outcome else ()),
-        ),
+        parts=(*(failed_alike(incident, first) if is_bare else ()),),
         claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
         remedy=(
             *(() if is_last_resort else possibly_running(incident, failures)),

@@ -14,7 +14,6 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
 from ha_report.incident.model import Source
 from ha_report.incident.operations.haresources import FailedScript, failed_scripts
-from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import TroubleKind
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -56,7 +55,7 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     )
     reason = _reason(incident, failed, node)
     draft = reason._replace(
-        parts=(Part(Aspect.IMPACT, gave_up),) if "resources-given-up" in kinds else (),
+        parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(incident, [*failed.complaints[:_QUOTED], *failed.results[:_QUOTED]]),
@@ -163,12 +162,10 @@ def _other(incident: Incident, failed: FailedScript, node: str) -> Finding:
     )
     if failed.operation in ("start", "stop"):
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
-    named = {"what": _what(failed), "node": node, "reason": reason, "time": clock(failed.first.time_us)}
+    named = {"what": _what(failed), "node": node, "reason": reason}
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
     return Finding(
-        title=Phrase("{what} failed on {node}: {reason}", **named)
-        if failed.first.time_us is None
-        else Phrase("{what} failed on {node} at {time}: {reason}", **named),
+        title=Phrase("{what} failed on {node}: {reason}", **named),
         cause=Phrase("The resource script {script} reports it.", script=failed.name),
         remedy=(read_log, cluster_daemons.HEARTBEAT_LOG),
         confidence=OPEN_CAUSE,

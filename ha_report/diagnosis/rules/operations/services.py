@@ -23,7 +23,7 @@ from ha_report.incident.addresses import is_address, is_gone, other_stopped, sha
 from ha_report.incident.changes.change import COMMAND, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import between, quotes, results_of
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -32,9 +32,9 @@ from ha_report.incident.model import Event, Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import reported_reason, where
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.operations.run_events import results_before
+from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _KILLED = when_used(
@@ -94,21 +94,10 @@ def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
         )
 
 
-def _operations(incident: Incident, failure: Failure) -> Iterator[Event]:
-    """Yield the results of this resource on that node before the failure, the latest first.
-
-    Syslog has whole seconds, so lines of the same second as the failure may have come later.
-    """
-    if failure.time_us is not None:
-        second = failure.time_us - failure.time_us % SECOND
-        before = between(results_of(incident, failure.resource), 0, failure.time_us - 1)
-        yield from (event for event in reversed(before) if event.node == failure.node and event.time_us != second)
-
-
 def _was_stopped(incident: Incident, failure: Failure) -> bool:
     """Say whether the cluster's last action on the resource there was a successful stop."""
     operations = ("start", "stop", "promote", "migrate_from")
-    last = next((event for event in _operations(incident, failure) if event.operation in operations), None)
+    last = next((event for event in results_before(incident, failure) if event.operation in operations), None)
     return last is not None and last.operation == "stop" and last.rc == OcfRc.OK
 
 
@@ -116,7 +105,7 @@ def _last_good(incident: Incident, failure: Failure) -> Event | None:
     """Return the last line before the failure that shows it running."""
     ran = ("start", "monitor", "promote")
     return next(
-        (event for event in _operations(incident, failure) if event.rc == OcfRc.OK and event.operation in ran), None
+        (event for event in results_before(incident, failure) if event.rc == OcfRc.OK and event.operation in ran), None
     )
 
 
@@ -127,8 +116,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
     shared = any(resource.id == first.resource for several in sharing(incident).values() for resource in several)
     node = listed(failure.node or Phrase("its node") for failure in failures)
     removed = Phrase(
-        "The cluster had started it and did not stop it{since}. An administrator or another program on {node} removed it.",
-        since=_since(last),
+        "The cluster had started it and did not stop it. An administrator or another program on {node} removed it.",
         node=node,
     )
     doubts = [*_other_reasons(incident, first, address, node)]
@@ -206,14 +194,13 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
         + (Phrase(", {how}", how=how) if how else ""),
         cause=Phrase.joined(
             [
-                Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
+                Phrase("The cluster had started it and did not stop it."),
                 Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
                 if request or command or leads_of(incident, trouble)
                 else Phrase("The service's own log should show why it stopped."),
                 *(_ended_by_itself(first) if not lines else ()),
-                *(_also_ended(failure) for failure in failures[1:] if failure.node != first.node and failure.time_us),
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),
@@ -225,10 +212,6 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
-
-
-def _also_ended(failure: Failure) -> Phrase:
-    return Phrase("On {node}, it was found stopped at {time}.", node=failure.node, time=clock(failure.time_us))
 
 
 def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
@@ -251,9 +234,8 @@ def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
         yield from look_closer(incident, first.resource, first.node, first.time_us)
         return
     yield Phrase(
-        "Read the service's own log on {node} around {time}, and the kernel log:",
+        "Read the service's own log on {node}, and the kernel log:",
         node=listed(failure.node or Phrase("its node") for failure in failures),
-        time=clock(first.time_us),
     )
     yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
 
@@ -268,9 +250,8 @@ def _by_hand(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
 def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
-        "Find out who stopped it on {node} before {time}: an administrator, a package upgrade or a configuration tool:",
+        "Find out who stopped it on {node}: an administrator, a package upgrade or a configuration tool:",
         node=first.node or Phrase("its node"),
-        time=clock(first.time_us),
     )
     yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
 
@@ -287,7 +268,3 @@ def _how(lines: list[Evidence]) -> str | None:
     if "segfault" in text or "core dumped" in text:
         return _CRASHED
     return _STOPPED if "systemd[1]: Stopp" in text else None
-
-
-def _since(last: Event | None) -> str:
-    return Phrase(" after {time}, when it was still running", time=clock(last.time_us)) if last is not None else ""

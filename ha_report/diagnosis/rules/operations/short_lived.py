@@ -12,18 +12,20 @@ from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
@@ -94,7 +96,7 @@ def _time_us(event: Event) -> int:
 
 
 def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding:
-    first, last = runs[0], runs[-1]
+    first = runs[0]
     failures = list(dict.fromkeys(run.failure for run in runs))
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
@@ -114,16 +116,15 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         cause=Phrase.joined(
             [
                 Phrase(
-                    "From {begin} to {end}, each start succeeded, but the next monitor found that the service was no longer running.",
-                    begin=clock(first.end_us),
-                    end=clock(last.end_us),
+                    "Each start succeeded, but the next monitor found that the service was no longer running.",
                 ),
                 ""
                 if has_lead
                 else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
             ]
         ),
-        parts=(Part(Aspect.IMPACT, forgiven),) if expiry else (),
+        parts=(Part(Aspect.MEANING, forgiven),) if expiry else (),
+        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures))),
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),

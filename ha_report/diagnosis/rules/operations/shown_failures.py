@@ -7,10 +7,11 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.told_facts import fact_parts
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.listing import of_resource
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.incident import Incident
@@ -19,7 +20,7 @@ from ha_report.incident.operations.agent_log import words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
-from ha_report.incident.phrases import clock, date_and_clock, listed
+from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import lines_marking
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -35,13 +36,13 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         if length_us < _USUAL_START:
             continue
         name, node = base_name(start.resource or ""), start.node or start.writer
-        words = {"resource": name, "node": node, "time": clock(start.time_us), "seconds": length_us // SECOND}
+        words = {"resource": name, "node": node, "seconds": length_us // SECOND}
         after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
         lines = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
         said = [(line, words_in(line)) for line in lines]
         yield Finding(
             confidence=OPEN_CAUSE,
-            title=Phrase("{resource} is still starting on {node} after {seconds} s, since {time}", **words),
+            title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
             cause=Phrase(
                 "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
             ),
@@ -53,7 +54,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
             node=node,
             time=utc(start.time_us),
             evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
-            remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
+            remedy=(Phrase("Read the service's own log on {node}.", **words),),
         )
 
 
@@ -76,14 +77,13 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         severity="notice",
         confidence="certain" if stale.since is not None else "likely",
         title=Phrase(
-            "{resource} is running on {node}, but its failed {operation} from {time} is still listed",
+            "{resource} has recovered on {node}, but its failed {operation} is still listed",
             resource=failure.resource,
             node=failure.node,
             operation=failure.operation,
-            time=date_and_clock(stale.shown_us),
         ),
         cause=Phrase.joined(_cause(stale)),
-        parts=tuple(_impact(incident, failure)),
+        parts=(*fact_parts(incident, _restart(incident, stale), Aspect.IMPACT), *_impact(incident, failure)),
         resource=failure.first.resource,
         node=failure.node,
         time=utc(stale.shown_us),
@@ -97,14 +97,17 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
 def _cause(stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
-    if stale.since is not None:
-        yield Phrase("It was restarted at {time} and is running.", time=date_and_clock(stale.since.begin_us))
-    else:
+    if stale.since is None:
         yield Phrase("It is shown as running on the node where it failed, so it has since been restarted.")
     yield Phrase(
         "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
         " has passed. The entry does not describe the current state."
     )
+
+
+def _restart(incident: Incident, stale: StaleFailure) -> list[Fact]:
+    runs = of_resource(incident, stale.failure.resource, Kind.RAN) if stale.since else []
+    return [run for run in runs if run.node == stale.failure.node][-1:]
 
 
 def _impact(incident: Incident, failure: Failure) -> Iterator[Part]:

@@ -18,7 +18,7 @@ from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import file_rank, logged_by, quotes
+from ha_report.incident.event_lookups import file_rank, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -26,15 +26,13 @@ from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import failures, is_complete
+from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.phrases import some_of
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
-_NEAR = 3 * SECOND  # between the executor's line and the result of the same run
-_LOST = 30 * SECOND  # interval in which rsyslog and journald count dropped lines
-_LONG = 120 * SECOND  # how long a run of cluster-glue can take until it is killed
 _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 _TOGETHER = 60 * SECOND
@@ -60,25 +58,19 @@ def _is_run_of_agent(failure: Failure) -> bool:
 
 def _killing(incident: Incident, failure: Failure) -> Event | None:
     """Return the executor's line on the signal that ended the first failed run, or on a run without an answer."""
-    return _of_run(_near(incident, failure, "agent-killed"), failure) or _unanswered(incident, failure)
+    return _of_run(logged_with_result(incident, failure, "agent-killed"), failure) or _unanswered(incident, failure)
 
 
 def _unanswered(incident: Incident, failure: Failure) -> Event | None:
     """Return the line of cluster-glue's lrmd on the start of a run that ended without an answer and without a timeout."""
     if failure.first.status != _LRM_OP_ERROR:
         return None
-    started = _of_run(_near(incident, failure, "operation-started", within=_LONG), failure)
+    started = _of_run(logged_for_run(incident, failure, "operation-started"), failure)
     if started is None or started.value is None:
         return None
-    ended = _near(incident, failure, "operation-ended", "agent-exited", within=_LONG)
+    ended = logged_for_run(incident, failure, "operation-ended", "agent-exited")
     pid = whole_number(started.value)
     return None if any(event.value == started.value or event.pid == pid for event in ended) else started
-
-
-def _near(incident: Incident, failure: Failure, *kinds: str, within: int = _NEAR) -> list[Event]:
-    """Return the events of `kinds` in the node's own log near the time of the first failure."""
-    at = failure.time_us
-    return [] if at is None else logged_by(incident, failure.node, at - within, at + within, *kinds)
 
 
 def _of_run(events: list[Event], failure: Failure) -> Event | None:
@@ -96,7 +88,7 @@ def _of_run(events: list[Event], failure: Failure) -> Event | None:
 
 def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]) -> Finding:
     first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
-    memory = _near(incident, first, "oom-kill")[:1]
+    memory = logged_with_result(incident, first, "oom-kill")[:1]
     return Finding(
         confidence=OPEN_CAUSE if signal else "likely",
         title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
@@ -150,9 +142,9 @@ def _is_silent(incident: Incident, failure: Failure) -> bool:
 
 def _ended_run(incident: Incident, failure: Failure) -> Event | None:
     """Return the executor's line on the end of the run, unless a log of the node lost lines at that time."""
-    if _near(incident, failure, "log-lost", within=_LOST) or _killing(incident, failure):
+    if logged_for_run(incident, failure, "log-lost") or _killing(incident, failure):
         return None
-    return _of_run(_near(incident, failure, "operation-ended"), failure)
+    return _of_run(logged_with_result(incident, failure, "operation-ended"), failure)
 
 
 def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:

@@ -79,7 +79,7 @@ def _left_running(incident: Incident, finding: Finding, resource: str, nodes: li
         cause=Phrase("It was started outside the cluster on {node}.", node=finding.node),
         parts=(
             Part(
-                Aspect.IMPACT,
+                Aspect.MEANING,
                 Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
             ),
         ),
@@ -107,7 +107,7 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
 
 def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
     if is_address:
-        yield Part(Aspect.IMPACT, Phrase("When the cluster stops or moves the resource, the node loses it."))
+        yield Part(Aspect.MEANING, Phrase("When the cluster stops or moves the resource, the node loses it."))
         return
     impact = Phrase(
         "The cluster stops it on nodes where it should not run. If it is active on two nodes, the cluster stops it"
@@ -117,7 +117,7 @@ def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
         "Alternatively, the service is not running there, and the agent's status action wrongly reports that it is."
         " Then the state that the cluster shows is not reliable."
     )
-    yield from (Part(Aspect.OPEN, wrong_status if found.on_several else ""), Part(Aspect.IMPACT, impact))
+    yield from (Part(Aspect.OPEN, wrong_status if found.on_several else ""), Part(Aspect.MEANING, impact))
 
 
 def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:

@@ -9,14 +9,13 @@ from functools import partial
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
 from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
-from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.operations.silent_agents import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import between, events_of, logged_by, quotes, results_of
+from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
@@ -25,16 +24,14 @@ from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
 from ha_report.incident.operations.failures import sources_of
+from ha_report.incident.operations.run_events import logged_for_run, timeouts_from
 from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_LONGEST = 3_600_000_000  # microseconds in which the executor's own line on the timeout is searched
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _RAN = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
 _SHORTEST_ADVISED_S = 60
-_LOAD_BEFORE = 60 * SECOND  # the controller looks at the load twice a minute
 
 
 @rule("operation-timeout")
@@ -60,7 +57,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
     reason = reported_reason(incident, first)
     trouble = troubles.of_failure(incident, first)
     in_vain = is_stuck(incident, trouble)
-    busy = [] if in_vain else _busy(incident, first, limit)
+    busy = [] if in_vain else logged_for_run(incident, first, "load-high")
     load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
     progress = None if in_vain else last_progress(incident, trouble)
     places = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
@@ -83,7 +80,6 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
         parts=(
             *([Part(Aspect.OPEN, Phrase("The host was under load at that time."), load)] if load else ()),
             *failed_alike(incident, first),
-            *(blocked_or_fenced(incident, first) if first.operation == "stop" else ()),
         ),
         claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
         evidence=(
@@ -107,14 +103,6 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
 
 def _stalls(incident: Incident, failures: list[Failure]) -> list[Evidence]:
     return [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
-
-
-def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Event]:
-    """Return where the controller reports a high load on the node while the operation ran, or just before."""
-    if failure.time_us is None:
-        return []
-    begin = failure.time_us - (limit_ms or 0) * 1000 - _LOAD_BEFORE
-    return logged_by(incident, failure.node, begin, failure.time_us, "load-high")
 
 
 def _last_messages(logged: list[Evidence]) -> Phrase:
@@ -156,9 +144,7 @@ def _interval_s(incident: Incident, failure: Failure) -> int | None:
 
 def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     """Return the executor's own line on the timeout."""
-    if failure.time_us is None:
-        return []
-    near = between(events_of(incident, "agent-timeout"), failure.time_us - 5_000_000, failure.time_us + _LONGEST)
+    near = timeouts_from(incident, failure)
     by_line = _writers_by_line(incident, failure.resource)  # the host can have another name than its node
     writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}
     lines = [event for event in near if event.writer in writers and event.resource == failure.first.resource][:2]

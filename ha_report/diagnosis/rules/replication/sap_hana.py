@@ -55,7 +55,7 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
         if not failed:
             node = (replication.alone or replication.not_in_sync)[0]
             yield draft._replace(
-                severity="warning", parts=(Part(Aspect.IMPACT, _NO_FAILOVER),), node=node, evidence=lines
+                severity="warning", parts=(Part(Aspect.MEANING, _NO_FAILOVER),), node=node, evidence=lines
             )
 
 

@@ -1,0 +1,42 @@
+"""The events that belong to the first failed run of an operation."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.event_lookups import between, events_of, logged_by, results_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.run_periods import period_of
+from ha_report.incident.tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_CATCHES_UP
+from ha_report.times import SECOND
+
+
+def logged_with_result(incident: Incident, failure: Failure, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that the node logged together with the result."""
+    end_us = failure.time_us
+    return [] if end_us is None else logged_by(incident, failure.node, end_us - ONE_MOMENT, end_us + ONE_MOMENT, *kinds)
+
+
+def logged_for_run(incident: Incident, failure: Failure, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that the node logged during the run, or in the periodic reports that cover it."""
+    if (period := period_of(incident, failure)) is None:
+        return []
+    return logged_by(incident, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)
+
+
+def timeouts_from(incident: Incident, failure: Failure) -> list[Event]:
+    """Return the executors' lines on timeouts that may be of this run.  A status dates a run by its begin."""
+    if (time_us := failure.time_us) is None:
+        return []
+    return between(events_of(incident, "agent-timeout"), time_us - STATUS_CATCHES_UP, time_us + LONGEST_OPERATION)
+
+
+def results_before(incident: Incident, failure: Failure) -> Iterator[Event]:
+    """Yield the results of this resource on that node before the failure, the latest first.
+
+    Syslog has whole seconds, so lines of the same second as the failure may have come later.
+    """
+    if failure.time_us is not None:
+        second = failure.time_us - failure.time_us % SECOND
+        before = between(results_of(incident, failure.resource), 0, failure.time_us - 1)
+        yield from (event for event in reversed(before) if event.node == failure.node and event.time_us != second)
