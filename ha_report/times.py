@@ -95,6 +95,7 @@ def _moment(text: str, now: datetime) -> datetime:
 
 
 SECOND = 1_000_000  # microseconds
+MILLISECOND = 1000
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _MICROSECOND = timedelta(microseconds=1)
 

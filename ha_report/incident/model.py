@@ -194,9 +194,11 @@ class FailCount(NamedTuple):
 class LastAction(NamedTuple):
     """The last start, stop or change of role of a resource on a node, as a CIB records it."""
 
-    time_us: int
+    time_us: int  # of its begin or its end, depending on the version and the class of the agent
     operation: str
     source: Source
+    duration_ms: int = 0
+    is_dated_by_end: bool = False  # known of a unit, whose result changes from "pending" when it is done
 
 
 class Revision(NamedTuple):

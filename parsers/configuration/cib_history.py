@@ -70,7 +70,9 @@ def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tup
         if operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK:
             time_us = epoch_us(entry.get("last-rc-change"))
             if time_us is not None and (known is None or time_us >= known.time_us):
-                found[place] = LastAction(time_us, operation, Source(file, entry.line))
+                took_ms, is_unit = integer(entry.get("exec-time")) or 0, resource.get("class") == "systemd"
+                is_dated_by_end = is_unit and entry.get("last-run") != entry.get("last-rc-change")
+                found[place] = LastAction(time_us, operation, Source(file, entry.line), took_ms, is_dated_by_end)
     return found
 
 

@@ -228,7 +228,8 @@ class _CandidateReader:
         if epoch and len(epoch) <= _EPOCH_DIGITS and moment is not None:
             log.epochs.append((index, int(epoch)))
         if kind == "operation-requested":
-            log.expected_rcs[operation_key(groups)] = int(groups["rc"])
+            if "rc" in groups:  # syslog lacks it
+                log.expected_rcs[operation_key(groups)] = int(groups["rc"])
             return False
         expected_rc = None
         if kind == "operation-result":

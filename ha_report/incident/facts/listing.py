@@ -14,6 +14,7 @@ from ha_report.incident.facts import (
     of_people,
     of_runs,
 )
+from ha_report.incident.facts.horizon import up_to_horizon
 from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -55,7 +56,7 @@ _MAKERS: dict[Kind, Callable[[Incident], list[Fact]]] = {
 def facts_of(incident: Incident, *kinds: Kind) -> list[Fact]:
     """Return the facts of some kinds, or of all, in order of time; those without a time come last."""
     if len(kinds) == 1:
-        return _MAKERS[kinds[0]](incident)
+        return up_to_horizon(incident, kinds[0], _MAKERS[kinds[0]](incident))
     return sorted((fact for kind in kinds or Kind for fact in facts_of(incident, kind)), key=order_of)
 
 

@@ -19,11 +19,11 @@ from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
 from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, ONE_MOMENT
+from ha_report.times import MILLISECOND
 
 _KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
 _DOWN, _UP = ("down", "dead", "faulty"), ("up", "recovered")
 _WITHOUT_QUORUM = ("lost", "non-primary")
-_MICROSECONDS_IN_MS = 1000
 
 
 def links_down(incident: Incident) -> list[Fact]:
@@ -73,7 +73,7 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
 def _noticed(incident: Incident, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
     timeout = token_timeout(incident, event.writer)
-    delay_us = round(timeout.length_ms * _MICROSECONDS_IN_MS) + CLOCKS if timeout else LINK_PINGS
+    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCKS if timeout else LINK_PINGS
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 

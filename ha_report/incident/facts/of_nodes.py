@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.facts.of_failures import failure_effects
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
@@ -23,7 +23,7 @@ from ha_report.incident.history.switches import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import MEMBER, Source
 from ha_report.incident.nodes.members_left import label_of, node_names
-from ha_report.incident.tolerances import NEW_MEMBERSHIP
+from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
 _MAY_RUN_ON = (Onset.CUT_OFF, Onset.LOST)
 
@@ -136,12 +136,18 @@ def dcs(incident: Incident) -> list[Fact]:
                 end = within(max(absence.begin.earliest_us or 0, span.begin_us), span.end_us)
             elif absence:  # it was the DC of its side until it went down
                 end = within(max(absence.halt.earliest_us or 0, span.begin_us), span.end_us)
-            begin = at(span.begin_us)
+            begin = within(span.begin_us, _accepted_as_dc_us(incident, node, span))
             if not history_of(incident).times.covers(node, span.begin_us):
                 begin = begin if _has_seen_election(incident, span) else Bounds(None, span.begin_us)
                 end = Bounds(end.earliest_us, None) if end and absence and absence.onset in _MAY_RUN_ON else end
             found.append(Fact(Kind.DC, begin, end, node=node, sources=lines(span.source)))
     return numbered(found)
+
+
+def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
+    """Return when a node that had won an election was named as the DC; that waits for a stable membership."""
+    named = logged_about(incident, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
+    return (named[0].time_us if named else None) or span.begin_us
 
 
 def _has_seen_election(incident: Incident, span: Span) -> bool:

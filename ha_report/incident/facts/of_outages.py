@@ -10,7 +10,7 @@ from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.facts.of_cluster import without_quorum
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
-from ha_report.incident.facts.of_runs import Run, runs_of
+from ha_report.incident.facts.of_runs import Run, done_us, killed_starts, runs_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
@@ -33,7 +33,8 @@ def outages(incident: Incident, kind: Kind) -> list[Fact]:
 @per_incident
 def _outages(incident: Incident) -> dict[Kind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
-    found = [fact for name in names for fact in _of_resource(incident, name)]
+    whole = (fact for name in names for fact in _of_resource(incident, name))
+    found = [part for fact in whole for part in _around_killed_starts(incident, fact)]
     return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (Kind.DOWN, Kind.UNSEEN)}
 
 
@@ -71,6 +72,17 @@ def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Ite
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
 
 
+def _around_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
+    """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
+    starts = killed_starts(incident, fact.resource or "")
+    for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is Kind.DOWN else ():
+        yield fact._replace(end=time)
+        failure = last_failure(incident, start.resource, start.node, start.begin_us)
+        fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=lines(start.source))
+        fact = fact._replace(how=Cause.FAILURE.value, follows=failure and failure.id)
+    yield fact
+
+
 class _Runs:
     """The runs of one resource, by the times at which the history has them begin and end."""
 
@@ -106,7 +118,7 @@ def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fa
         runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None,
     )
     end = None if gap.end_us is None else following.fact.begin if following else at(gap.end_us)
-    begin = ended[1] if ended else at(gap.begin_us) if continues else Bounds(None, gap.begin_us)
+    begin = ended[1] if ended else at(gap.begin_us) if continues else Bounds(None, _first_stopped_us(incident, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
         begin = within(begin.earliest_us, _as_of_us(incident))
     is_known = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
@@ -116,6 +128,13 @@ def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fa
     if ended:
         return _with_cause(incident, fact, ended[0])
     return _after_failed_start(incident, fact) if gap.cause == Cause.FAILURE else fact
+
+
+def _first_stopped_us(incident: Incident, gap: Gap) -> int | None:
+    """Return by when a resource was down of which no run is known before a gap."""
+    places = {} if gap.ran_before else history_of(incident).periods[gap.resource]
+    first = (period for periods in places.values() for period in periods if period.begin_us == gap.begin_us)
+    return last_of(gap.begin_us, *(done_us(incident, period) for period in first if period.operation == "stop"))
 
 
 def _with_cause(incident: Incident, fact: Fact, run: Run) -> Fact:
@@ -264,6 +283,7 @@ def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_c
     fact = fact._replace(follows=gap and gap.id)
     between = _end_us(before), after.fact.begin.earliest_us or 0
     is_seen = after.fact.how == "started" and (is_clone or is_witnessed(incident, after.first.resource, *between))
+    is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
     if source != target:
         return fact._replace(others=(source,), how="started" if is_seen else "found")
     has_failed = before.ended_by is not None and before.ended_by.cause == Cause.FAILURE

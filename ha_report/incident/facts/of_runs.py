@@ -6,22 +6,24 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import END_OF_TIME, events_about, events_of, results_of, time_or_end
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_about, events_of, results_of, time_or_end
 from ha_report.incident.facts.model import Fact, Kind, lines, numbered, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.bounds import Bounds, first_of, last_of, within
 from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, Cause, Period, State
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import recorded_operation_times
 from ha_report.incident.history.switches import cluster_maintenance
 from ha_report.incident.history.witnesses import unwatched_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import CANCELLED, TIMED_OUT, Event, OcfRc, Source
+from ha_report.incident.nodes.ended_units import kill_of_unit
 from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDING
+from ha_report.times import MILLISECOND
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
 _BEGINNING = ("start", "migrate_from", "promote")
-_MICROSECONDS_IN_MS = 1000
 
 
 class Run(NamedTuple):
@@ -57,10 +59,10 @@ def ran(incident: Incident, kind: Kind) -> list[Fact]:
 
 
 def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
-    """Yield a run that a log shows, in parts: without the times in which no log would show its stop."""
+    """Yield a run in parts: without the times in which no log would show its stop."""
     fact, confirmed_us = run.fact, run.confirmed_us or 0
     end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
-    is_logged = run.first.operation and fact.node and history_of(incident).times.covers(fact.node, fact.time_us or 0)
+    is_logged = fact.node and fact.time_us and history_of(incident).times.has_any_log
     times = (
         unwatched_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
     )
@@ -103,6 +105,8 @@ def _runs(
 
 
 def _begin(incident: Incident, before: Period | None, first: Period) -> Bounds:
+    if recorded := _recorded_time(incident, first):
+        return recorded
     if first.is_exact and first.operation in _BEGINNING:
         return within(_requested_us(incident, first, before) or first.begin_us, first.begin_us)
     is_known = before is not None and (before.state in DOES_NOT_RUN or before.state in RUNS)
@@ -125,7 +129,7 @@ def _end(
                 halt.latest_us or _found_stopped_us(following),
             )
         if period.state in DOES_NOT_RUN or (period.state in RUNS and not has_role(period)):
-            return within(earliest_us, _done_us(incident, period))
+            return within(earliest_us, done_us(incident, period))
         if period.state in RUNS:
             break
     return Bounds(earliest_us, None)
@@ -143,7 +147,15 @@ def _last_known_us(incident: Incident, last: Period, after: Period) -> int | Non
         return last.end_us if after.state == State.UNKNOWN else last_of(last.confirmed_us, last.begin_us)
     if after.operation == "monitor":
         return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
+    if recorded := _recorded_time(incident, after):
+        return recorded.earliest_us
     return _requested_us(incident, after, last) or after.begin_us
+
+
+def _recorded_time(incident: Incident, period: Period) -> Bounds | None:
+    """Return when the operation that began a period took effect, if only a CIB shows it."""
+    recorded = recorded_operation_times(incident).get(period.source) if period.operation else None
+    return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
 def _last_good_check(incident: Incident, last: Period, failed: Period) -> int | None:
@@ -170,7 +182,7 @@ def _interval_us(incident: Incident, failed: Period, result: Event | None) -> in
     resource = resource_of(incident, failed.resource)
     configured = [each.interval_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
     interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
-    return interval_ms * _MICROSECONDS_IN_MS or None
+    return interval_ms * MILLISECOND or None
 
 
 def _timeout_us(incident: Incident, failed: Period, result: Event | None) -> int:
@@ -179,7 +191,7 @@ def _timeout_us(incident: Incident, failed: Period, result: Event | None) -> int
         return 0
     resource = resource_of(incident, failed.resource)
     limits = [each.timeout_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
-    return max(limits, default=0) * _MICROSECONDS_IN_MS or LONGEST_OPERATION
+    return max(limits, default=0) * MILLISECOND or LONGEST_OPERATION
 
 
 def _requested_us(incident: Incident, period: Period, before: Period | None) -> int | None:
@@ -191,8 +203,10 @@ def _requested_us(incident: Incident, period: Period, before: Period | None) -> 
     return requests[place - 1].time_us if place and (requests[place - 1].time_us or 0) >= since_us else None
 
 
-def _done_us(incident: Incident, period: Period) -> int | None:
+def done_us(incident: Incident, period: Period) -> int | None:
     """Return by when a stop was done.  Without the node's own log it counts from its request, and the DC's next step proves it."""
+    if recorded := _recorded_time(incident, period):
+        return recorded.latest_us
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
     place = bisect_left(requests, period.begin_us or 0, key=time_or_end)
     if not any(Source(each.file, each.line) == period.source for each in requests[place : place + 3]):
@@ -201,6 +215,21 @@ def _done_us(incident: Incident, period: Period) -> int | None:
     steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
     later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
     return first_of(*(events[place].time_us for events, place in later if place < len(events))) or period.begin_us
+
+
+@per_incident
+def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[Period, Bounds]]:
+    """Return the starts that failed as their unit was killed while it ran, each with the time within which it ran."""
+    found = []
+    places = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
+    for periods in places.values():
+        for before, period in zip([None, *periods], periods, strict=False):
+            is_failed_start = period.operation == "start" and period.cause == Cause.FAILURE
+            asked_us = _requested_us(incident, period, before) if is_failed_start else None
+            if asked_us and (kill := kill_of_unit(incident, resource, period.node, asked_us, period.begin_us or 0)):
+                found.append((period, within(asked_us, kill.time_us)))
+    found.sort(key=lambda start: start[0].begin_us or 0)
+    return TimeIndex(found, lambda start: (start[1].latest_us or 0, start[1].latest_us or 0))
 
 
 def _without_monitor(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:

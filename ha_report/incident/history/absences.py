@@ -108,7 +108,8 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
     for number, run in enumerate(runs):
         ends = tuple(boot_ends(incident)[boot] for boot in boots[number])
         known = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
-        known = known._replace(departure=next(iter(departures[number]), None))
+        current = (each for each in departures[number] if (each.back_us or END_OF_TIME) >= (known.noticed_us or 0))
+        known = known._replace(departure=next(current, None))
         found.append(_completed(incident, _with_fencings(known, requests[number], fenced[number]), run))
     return found
 
@@ -291,7 +292,8 @@ def _begin(incident: Incident, absence: Absence, run: _Run) -> Bounds:
         silent_us = silent_since(incident, departure)
         if absence.onset in _WENT_DOWN:
             alive_us = last_of(_alive_us(absence), in_ring_until(incident, departure))
-            return within(alive_us, first_of(last_of(silent_us, alive_us), first.begin_us, _restart_us(absence)))
+            dead_us = silent_us if (alive_us or 0) <= silent_us else None  # its network may have gone first
+            return within(alive_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
         seen = last_line(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
         has_own_log = history_of(incident).times.has_log(absence.node)  # which may go on after it was cut off
         seen_us = None if has_own_log or seen is None else seen.time_us

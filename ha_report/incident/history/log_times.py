@@ -48,6 +48,11 @@ class LogTimes:
         """Return in order the times that the node's own log covers."""
         return self._spans.get(node, [])
 
+    @property
+    def has_any_log(self) -> bool:
+        """Whether any log has lines of a controller."""
+        return bool(self._spans)
+
     def has_log(self, node: str) -> bool:
         """Say whether any log has lines of the node's controller."""
         return node in self._spans

@@ -208,9 +208,11 @@ def _by_others(incident: Incident) -> Iterator[_Sighting]:
             yield _of_event(event, event.node, Membership.ONLINE, _JOINED if has_joined else _MEMBER, event.time_us)
         elif event.node and event.time_us is None and event.value in ("lost", "dead"):
             yield _of_event(event, event.node, Membership.LOST, _LOGGED, None)
-    for left in departures_from_cluster(incident):
+    gone = departures_from_cluster(incident)
+    gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
+    for left in gone:
         yield _of_event(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
-        if left.back_us is not None:
+        if left.back_us is not None and (left.node, left.back_us) not in gone_again:
             yield _Sighting(left.back_us, _BACK, left.back_us, left.node, Membership.ONLINE, None)
 
 
@@ -328,7 +330,7 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
             spans[-1] = spans[-1]._replace(end_us=END_OF_TIME if source else time_us)
         elif source:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
-    others = [event.time_us or 0 for event in events_of(incident, "dc-set") if event.node != node]
+    others = [event.time_us or 0 for event in events_of(incident, "dc-set", "second-dc") if event.node != node]
 
     def is_same_term(run: list[Span], span: Span) -> bool:
         gap_us = span.begin_us - run[-1].end_us

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_about, events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.intentions import REMOVED, unwanted_times
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import (
@@ -29,6 +30,8 @@ from ha_report.incident.history.nodes import modes, node_periods
 from ha_report.incident.history.results import result_observations
 from ha_report.incident.history.statuses import (
     Status,
+    recorded_on_lost_nodes,
+    recorded_operation_times,
     shown_resources,
     status_observations,
     statuses,
@@ -39,7 +42,15 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_line, silent_since
-from ha_report.incident.tolerances import COLLECTION, DECISION, LONGEST_STOP, ROUNDING, STATUS_AGE
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    COLLECTION,
+    DECISION,
+    LONGEST_STOP,
+    ONE_GATHERING,
+    ROUNDING,
+    STATUS_AGE,
+)
 
 # What a new state of a node means for the resources that ran on it.
 _AFTER_NODE = {
@@ -81,12 +92,31 @@ def history_of(incident: Incident) -> History:
     """Return the history of an incident."""
     times = LogTimes(incident)
     results = result_observations(incident, times)
+    results += _only_recorded(incident, results, times)
     nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
     recorder = _Recorder(incident, times, _Causes(incident, unwanted, node_modes))
     for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(recorder.periods, nodes, node_modes, unwanted, timed, times)
+
+
+def _only_recorded(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
+    """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
+    recorded = {
+        (each.resource, each.node, each.time_us): each
+        for status in statuses(incident)
+        for each in recorded_on_lost_nodes(status)
+        if not times.covers(each.node, each.time_us or 0)
+    }
+    known = grouped(results if recorded else (), lambda result: (result.resource, result.node))
+    latest = {place: max(each.time_us or 0 for each in own) for place, own in known.items()}
+    return [
+        each
+        for each in recorded.values()
+        if latest.get((each.resource, each.node), 0)
+        < (recorded_operation_times(incident)[each.source].earliest_us or 0) - CLOCKS
+    ]
 
 
 class _Removal(NamedTuple):
@@ -266,6 +296,8 @@ class _Recorder:
         if observation.cause == Cause.LOST_NODE and self._membership.get(observation.node) == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last(observation.resource, observation.node)
+        if before is not None and observation.cause == Cause.FAILURE and self._is_found_stopped(before, status):
+            observation = observation._replace(state=State.STOPPED)
         if before is not None and before.state == observation.state:
             is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == Cause.LOST_NODE
             self._observe(observation._replace(role=before.role) if is_lost else observation)
@@ -273,12 +305,21 @@ class _Recorder:
             after_us = (before.confirmed_us or 0) if before else 0
             self._observe(with_recorded_begin(status, observation, after_us))
 
+    def _is_found_stopped(self, last: Period, status: Status) -> bool:
+        """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
+        if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", Cause.FAILURE):
+            return False
+        logged_us = self._times.covered_until(last.node, last.begin_us or 0)
+        return logged_us is not None and status.order_us - logged_us <= ONE_GATHERING
+
     def _is_outdated(self, status: Status, before: Period, observation: Observation) -> bool:
         """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
         if status.time_us is None or not before.is_exact or before.state == State.UNKNOWN:
             return False
         if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNS:
             return False
+        if before.operation and status.was_read_before(before.node, before.begin_us or 0):
+            return True
         if before.source is not None and before.source.file in self._status_files:
             has_later_record = with_recorded_begin(status, observation, (before.begin_us or 0) + ROUNDING).is_exact
             is_of_another = before.source.file != status.snapshot.file

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.grouping import grouped
+from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
 from ha_report.incident.history.results import AFTER_SUCCESS
 from ha_report.incident.incident import Incident, per_incident
@@ -16,6 +17,7 @@ from ha_report.incident.model import (
     SCHEDULER_INPUT,
     UNPROMOTED,
     Event,
+    LastAction,
     ResourceState,
     Snapshot,
     Source,
@@ -23,8 +25,8 @@ from ha_report.incident.model import (
 )
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.tolerances import INPUT_SAVED, ROUNDING, ZONE_STEP, ZONES
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import INPUT_SAVED, LONGEST_OPERATION, ONE_GATHERING, ROUNDING, ZONE_STEP, ZONES
+from ha_report.times import MILLISECOND, SECOND
 
 _BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
 
@@ -53,6 +55,13 @@ class Status(NamedTuple):
     def is_cib(self) -> bool:
         """Whether it is a CIB or a scheduler input."""
         return self.snapshot.format == "cib"
+
+    def was_read_before(self, node: str, result_us: int) -> bool:
+        """Say whether it may be older than a result on a member: a CIB that has no time is dated by its collection."""
+        is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
+        lacks_result = (self.snapshot.last_operation_us or 0) + ROUNDING <= result_us
+        is_member = self.node_states.get(node, "").startswith(MEMBER)
+        return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
 
 
 @per_incident
@@ -184,3 +193,24 @@ def with_recorded_begin(status: Status, observation: Observation, after_us: int)
     return observation._replace(
         time_us=max(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True
     )
+
+
+@per_incident
+def recorded_operation_times(incident: Incident) -> dict[Source | None, Bounds]:
+    """Return by its line in a CIB when each start, stop or change of role took effect."""
+    actions = (action for status in statuses(incident) for action in status.snapshot.last_actions.values())
+    return {action.source: _time_of_effect(action) for action in actions if action}
+
+
+def _time_of_effect(action: LastAction) -> Bounds:
+    took_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
+    took_us = round(took_us / SECOND) * SECOND  # the time stays one in whole seconds
+    return Bounds(action.time_us - took_us, action.time_us + (0 if action.is_dated_by_end else took_us))
+
+
+def recorded_on_lost_nodes(status: Status) -> Iterator[Observation]:
+    """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
+    for (name, node), action in status.snapshot.last_actions.items() if status.blind_to else ():
+        if action and node in status.blind_to:
+            state, role = AFTER_SUCCESS[action.operation]
+            yield Observation(action.time_us, name, node, state, action.source, action.operation, role)

@@ -21,7 +21,7 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.history.absences import absences_of, is_view_of_minority
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.log_times import joined
-from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Period, State
+from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, Period, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import Status, statuses
 from ha_report.incident.incident import Incident, per_incident
@@ -55,13 +55,14 @@ def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: in
 
 def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
     """Return in order when, within a time, a resource that ran on a node may have been stopped and started unseen."""
-    if node not in _at_times_blind(incident):
+    apart = _apart_without_log(incident, node).touching(begin_us, end_us)
+    if not apart and node not in _at_times_blind(incident):
         return []
     cib = _last_cib(incident)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
         end_us = min(end_us, action.time_us)
-    blind = sorted(_blind_times(incident, node).touching(begin_us, end_us))
+    blind = joined([*_blind_times(incident, node).touching(begin_us, end_us), *apart])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in blind)
     return [time for time in times if time[1] - time[0] > ROUND_TRIP]
 
@@ -205,7 +206,21 @@ def _blind_times(incident: Incident, node: str) -> TimeIndex[Time]:
         if is_view_of_minority(incident, absence)
     )
     blind = [*((before[1], after[0]) for before, after in pairwise(watched)), *apart]
+    splits = _apart_without_log(incident, node).touching(0, END_OF_TIME)
+    blind += (time for time in splits if not _away(incident, node).touches(time[0], time[0]))  # one of two equal sides
     return TimeIndex(joined(blind), lambda time: time)
+
+
+@per_incident
+def _apart_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
+    """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
+    history = history_of(incident)
+    times = (
+        (period.begin_us, period.end_us or END_OF_TIME)
+        for period in history.nodes.get(node, ())
+        if period.state == Membership.CUT_OFF and period.begin_us and not history.times.covers(node, period.begin_us)
+    )
+    return TimeIndex(times, lambda time: time)
 
 
 @per_incident

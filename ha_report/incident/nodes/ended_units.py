@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, configured_resources, machine_facts
-from ha_report.incident.event_lookups import LONGEST, between, events_of
+from ha_report.incident.event_lookups import LONGEST, between, events_of, logged_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
@@ -50,7 +50,7 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
     for result in results if ends else ():
         before = latest.get((result.resource, result.node))
         latest[result.resource, result.node] = result
-        is_gone = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms
+        is_gone = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
         if is_gone and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
             unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
             since = between(ends, good_us - UNIT_REPORTED * (before.operation == "start"), result.time_us or 0)
@@ -59,6 +59,14 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
             )
             if end := next((end for end in own if end.kind == "unit-failed" or (end.time_us or 0) > good_us), None):
                 yield result, end, max(end.time_us or 0, good_us + 1)
+
+
+def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> Event | None:
+    """Return systemd's line that a resource's unit was killed in a time; where its agent is not known, any unit."""
+    agent = agent_of(incident, resource)
+    ends = logged_by(incident, node, begin_us, end_us, "unit-failed")
+    kills = (end for end in ends if (end.reason or "").startswith("killed"))
+    return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
 
 
 def ends_of_units(incident: Incident) -> Iterator[Event]:

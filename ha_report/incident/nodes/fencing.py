@@ -97,6 +97,7 @@ def fencings(incident: Incident) -> tuple[Fencing, ...]:
     sources = (
         _by_node(_results(incident)),
         _told_by_devices(incident),
+        _by_node(event for event in events_of(incident, "fencing-abandoned") if not is_unfencing(event)),
         {node: events[:1] for node, events in _by_node(events_of(incident, "fencing-impossible")).items()},
         _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)),
     )
@@ -119,7 +120,10 @@ def is_unfencing(event: Event) -> bool:
 @per_incident
 def _results(incident: Incident) -> list[Event]:
     """Return the results of fencing without those of unfencing.  One that names no action is of that beside it."""
-    results = events_of(incident, "fencing-result")
+    results = [
+        event._replace(status="OK", value=_BY_HAND) if event.kind == "fencing-by-hand" else event
+        for event in events_of(incident, "fencing-result", "fencing-by-hand")
+    ]
 
     def is_of_unfencing(result: Event) -> bool:
         time_us = result.time_us or 0
@@ -225,6 +229,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     words = [*between(said, begin - FENCING_DEVICE, end + ROUNDING), *between(said, END_OF_TIME, END_OF_TIME)]
     failed = [event for event in run if not worked(event)]
     impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
+    abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
     is_of_client = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
     done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
@@ -242,7 +247,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
         fenced_by=None if by_hand else _fenced_by(successes),
         client=clients[0]["program"] if is_of_client and not by_hand else None,
         no_device=not bad and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
-        timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad)),
+        timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad, *abandoned)),
         by_hand=by_hand,
         request=request,
         rejoined_us=None if successes else _rejoined_us(incident, node, end),

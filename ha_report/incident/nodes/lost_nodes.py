@@ -16,6 +16,7 @@ from ha_report.incident.event_lookups import (
     events_of,
     logged_about,
     logged_by,
+    time_or_end,
     written_by,
 )
 from ha_report.incident.finding import Finding
@@ -23,7 +24,15 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
-from ha_report.incident.nodes.members_left import GONE, THERE, changes_in, changes_of_members, label_of, node_names
+from ha_report.incident.nodes.members_left import (
+    GONE,
+    THERE,
+    changes_in,
+    changes_of_members,
+    label_of,
+    node_names,
+    second_losses,
+)
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes, states_of_remote
 from ha_report.incident.tolerances import (
     CLOCKS,
@@ -89,7 +98,7 @@ def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
 
 def _goings(incident: Incident) -> Iterator[_Going]:
     """Yield the reports on each departure, between the times at which the node joined before and after."""
-    by_node: dict[str, list[Event]] = defaultdict(list)
+    by_node: dict[str, list[Event]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
     reported = _reported_states(incident)
     for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
         if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
@@ -140,7 +149,8 @@ def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
 
 @per_incident
 def _reported_states(incident: Incident) -> list[Event]:
-    return distinct_events(events_of(incident, "node-state"))
+    events = events_of(incident, "node-state")
+    return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
 
 
 def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) -> bool:

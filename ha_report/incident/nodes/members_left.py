@@ -11,7 +11,7 @@ from ha_report.incident.event_lookups import any_between, between, events_of, wr
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
-from ha_report.incident.tolerances import LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
+from ha_report.incident.tolerances import CLOCKS, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
 GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = when_used(r"\bleft: ([\d ]+)")
@@ -136,3 +136,12 @@ def _ids_and_names(incident: Incident) -> list[tuple[str, str]]:
     states = reversed(events_of(incident, "node-state"))
     pairs = ((match[1] or match[2], event.node) for event in states if event.node and (match := _ID.search(event.text)))
     return [*dict.fromkeys(pairs)][::-1]
+
+
+def second_losses(reports: list[Event]) -> Iterator[Event]:
+    """Yield the losses that look like a repeated line: within a moment, a daemon lost a node, saw it, and lost it again."""
+    for own in grouped(reports, lambda report: (report.file, report.writer, report.program, report.node)).values():
+        for first, back, second in zip(own, own[1:], own[2:], strict=False):
+            is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCKS
+            if is_at_once and first.value in GONE and back.value in THERE and second.value in GONE:
+                yield second

@@ -6,13 +6,13 @@ Sources: `remote_node_up()` and `remote_node_down()` of daemons/controld/control
 from collections.abc import Iterable, Iterator
 
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import between, distinct_events, events_of, results_of, written_by
+from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_about, results_of, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import CANCELLED, PENDING, Event, OcfRc
 from ha_report.incident.nodes.members_left import GONE
 from ha_report.incident.tolerances import LOSS_REPORTED, ROUNDING
+from ha_report.times import MILLISECOND
 
-_MICROSECONDS_IN_MS = 1000
 _CONTROLLERS = ("crmd", "pacemaker-controld", None)
 
 
@@ -50,7 +50,7 @@ def last_good_check(incident: Incident, node: str, failed_us: int) -> int | None
     connection = resource_of(incident, node)
     monitors = [each for each in (connection.operations if connection else ()) if each.name == "monitor"]
     waits_ms = [each.interval_ms + each.timeout_ms for each in monitors if each.interval_ms and each.timeout_ms]
-    return failed_us - max(waits_ms) * _MICROSECONDS_IN_MS if waits_ms else None
+    return failed_us - max(waits_ms) * MILLISECOND if waits_ms else None
 
 
 def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bool:
@@ -65,11 +65,17 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
 
 
 def _of_connection(incident: Incident, node: str) -> Iterator[Event]:
+    started_us = 0
     for result in distinct_events(results_of(incident, node)):
         if result.kind != "operation-result" or result.time_us is None or result.status in (CANCELLED, PENDING):
             continue
         if result.operation == "start" and result.rc == OcfRc.OK:
+            started_us = result.time_us
             yield result._replace(kind="node-state", node=node, value="member")
+        elif result.operation == "stop":  # Pacemaker 3 logs no state of a node that has asked to leave
+            if logged_about(incident, node, started_us, result.time_us, "node-shutdown-requested"):
+                started_us = result.time_us
+                yield result._replace(kind="node-state", node=node, value="lost")
         elif (
             result.operation == "monitor" and result.interval_ms != 0 and result.rc not in (OcfRc.OK, OcfRc.NOT_RUNNING)
         ):

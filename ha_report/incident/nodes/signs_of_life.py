@@ -14,13 +14,13 @@ from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.members_left import node_names
 from ha_report.incident.tolerances import CLOCKS, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
+from ha_report.times import MILLISECOND
 
 _WHILE_UP = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
     "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
 )  # fmt: skip
 _WAITED = when_used(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
-_MICROSECONDS_IN_MS = 1000
 
 
 def last_line(incident: Incident, node: str, until_us: int) -> Event | None:
@@ -58,7 +58,7 @@ def silent_since(incident: Incident, departure: Departure) -> int:
 def in_ring_until(incident: Incident, departure: Departure) -> int | None:
     """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it."""
     times = [
-        (event.time_us or 0) - round(int(found[1] or found[2]) * _MICROSECONDS_IN_MS * TOKEN_WITH_HOLD)
+        (event.time_us or 0) - round(int(found[1] or found[2]) * MILLISECOND * TOKEN_WITH_HOLD)
         for event in _missing_tokens(incident, departure)
         if (found := _WAITED.search(event.text))
     ]
@@ -101,7 +101,7 @@ def _one_wait(events: list[Event]) -> list[Event]:
     """Return a timeout with the warning before it, if that was about the same wait."""
     warning, found = events[0], _WAITED.search(events[0].text)
     if len(events) > 1 and found and found[1]:
-        is_same = (events[1].time_us or 0) - (warning.time_us or 0) <= int(found[1]) * _MICROSECONDS_IN_MS + ROUNDING
+        is_same = (events[1].time_us or 0) - (warning.time_us or 0) <= int(found[1]) * MILLISECOND + ROUNDING
         return events if is_same else events[1:]
     return events
 

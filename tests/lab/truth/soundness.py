@@ -18,7 +18,8 @@ def accidents(recording: Recording) -> Iterator[str]:
     for node in recording.machines:
         for boot in recording.up("power", node):
             wired = any(boot.begin.widened(after_s=WIRING_S).meets(link.begin) for link in recording.up("link", node))
-            if not wired and boot.shortest_s > WIRING_S:
+            is_in_use = boot.begin.latest > recording.actions[0].moment.earliest  # the cluster has been started
+            if is_in_use and not wired and boot.shortest_s > WIRING_S:
                 yield f"{node} booted at {boot.begin} without its link"
     yield from losses_without_cause(recording)
 

@@ -89,7 +89,8 @@ def add(slow, clock, expected, found):
         slow.epochs.append((len(slow.events) - 1, int(fields["epoch"])))
     key = tuple(fields.get(name, "") for name in ("resource", "operation", "interval_ms"))
     if kind == "operation-requested":
-        expected[key] = int(fields["rc"])
+        if "rc" in fields:
+            expected[key] = int(fields["rc"])
         return
     failed_at = ctime_stamp(fields["failed_at"]) if "failed_at" in fields else None
     when = clock.read(failed_at) if failed_at else moment
