@@ -14,7 +14,7 @@ from ha_report.incident.history.listing import last_status, members_of
 from ha_report.incident.history.switches import Reading, of_change, seen, times_on
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import MEMBER, Event, Source
-from ha_report.incident.nodes.members_left import label_of, node_names
+from ha_report.incident.nodes.members_left import label_of, node_names, times_as_member
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
@@ -39,7 +39,7 @@ def links_down(incident: Incident) -> list[Fact]:
 def _links_by_writer(incident: Incident) -> Iterator[Fact]:
     """Yield each time in which one node had a link as down; what it knew ends when its corosync starts again."""
     down: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
-    for event in events_of(incident, "link-state", "stack-started"):
+    for event in events_of(incident, "link-state", "link-joined", "stack-started"):
         own = down.setdefault(event.writer, {})
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
@@ -50,18 +50,26 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
                 Kind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
             )
             own.setdefault(link, fact._replace(sources=lines(event)))
-        elif link in own and link and (event.value or "").lower() in _UP:
+        elif link in own and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
             fact = own.pop(link)
             end = _noticed(incident, event)
             yield fact._replace(
                 end=within(last_of(end.earliest_us, fact.begin.earliest_us), end.latest_us),
                 sources=lines(*fact.sources, event),
             )
-    yield from (fact for own in down.values() for fact in own.values())
+    yield from (_unless_peer_joined(incident, fact) for own in down.values() for fact in own.values())
+
+
+def _unless_peer_joined(incident: Incident, fact: Fact) -> Fact:
+    """Return a link that no line shows up again; it may be up all the same if the node at its other end has joined since."""
+    joined_us = last_of(*(time_us for peer in fact.others for time_us in times_as_member(incident, peer)[-1:]))
+    return fact._replace(end=Bounds(fact.time_us, None)) if (joined_us or 0) > (fact.time_us or END_OF_TIME) else fact
 
 
 def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
     """Return the node at the other end, if the link has only one, and the number or name of the link."""
+    if event.kind == "link-joined" and event.reason and event.value:
+        return node_names(incident).get(event.reason) or label_of(event.reason), event.value
     if found := _KNET_LINK.search(event.text):
         return node_names(incident).get(found["host"]) or label_of(found["host"]), found["link"]
     if "network interface" in event.text or event.reason is None:

@@ -66,12 +66,12 @@ def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
     times = (
         unwatched_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
     )
-    for first_us, last_us in times:
-        yield fact._replace(end=Bounds(first_us, None))
-        if fact.end is None and confirmed_us <= first_us:
-            return
-        fact = fact._replace(begin=Bounds(None, last_us), how="found")
-    yield fact
+    shown_us = end_us if run.ended_by and run.ended_by.operation else min(confirmed_us, end_us)
+    before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
+    if before:
+        yield fact._replace(end=Bounds(before[0][0], None))
+        fact = fact._replace(begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), how="found")
+    yield fact._replace(end=Bounds(after[0][0], fact.end and fact.end.latest_us)) if after else fact
 
 
 def _runs(

@@ -6,7 +6,7 @@ from enum import Enum
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of, logged_by
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of, logged_about, logged_by
 from ha_report.incident.grouping import Row, grouped
 from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends, panic_of
 from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
@@ -15,7 +15,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.boots import boots_by_node
-from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings
+from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings, worked
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.members_left import times_as_member
 from ha_report.incident.nodes.partitions import Partition, departures_from_cluster, partitions
@@ -263,12 +263,18 @@ def _has_quit_on_late_news(incident: Incident, absence: Absence, run: _Run) -> b
     time_us = absence.noticed_us or 0
     is_told = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
     has_restarted = logged_by(incident, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
-    return bool(run.before and is_told and has_restarted)
+    if run.before and is_told and has_restarted:
+        return True
+    has_just_joined = run.before is not None and time_us - (run.before.begin_us or 0) <= ONE_MOMENT
+    results = logged_about(incident, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
+    return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(worked, results))
 
 
 def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:
     """Say whether the node's own log is there, and ends before the others noticed anything."""
-    has_log = last_own_line(incident, absence.node, departure.time_us) is not None
+    last = last_own_line(incident, absence.node, departure.time_us)
+    is_shared = last is not None and any(report.file == last.file for report in departure.reports)
+    has_log = last is not None and not (is_shared and _restart_us(absence) is None)  # that of a node cut off ends, too
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is Ending.ABRUPT)
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT

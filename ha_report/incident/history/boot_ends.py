@@ -176,8 +176,10 @@ def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Pani
 
 def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
-    if departure is None:
-        return None
+    if departure is None:  # it had not joined, and was fenced as unseen
+        near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
+        asked = (each for each in near if each.request and each.request.time_us < boot.time_us)
+        return next((each for each in asked if each.node == boot.node and each.done and not each.by_hand), None)
     if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCKS:
         return None
     during = fencings_while_away(

@@ -10,19 +10,38 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import END_OF_TIME, any_between, between, events_of, time_or_end, written_by
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    any_between,
+    between,
+    events_of,
+    logged_about,
+    logged_by,
+    time_or_end,
+    written_by,
+)
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import Status, statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import MEMBER, Event, Source
+from ha_report.incident.model import MEMBER, SCHEDULER_INPUT, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
+from ha_report.incident.nodes.daemon_deaths import ends_of_corosync
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
+from ha_report.incident.nodes.members_left import GONE
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import DC_GAP, LAST_LINES, ROUNDING, STATUS_AGE
+from ha_report.incident.tolerances import (
+    DC_GAP,
+    FENCING_PENDING,
+    LAST_LINES,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    ROUNDING,
+    STATUS_AGE,
+)
 
 _THERE = ("member", "active", "up", "online", "standby", "maintenance")  # as peers and the scheduler report a member
 _AFTER_DEPARTURE = {
@@ -62,6 +81,7 @@ def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeri
 def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     """Return what shows the state of the cluster's nodes: not of nodes without a name, nor of hosts that Heartbeat pings."""
     found = [*_by_itself(incident, times), *_by_others(incident), *_by_statuses(incident, times)]
+    found += _by_death_of_corosync(incident)
     found += _by_any_line(incident, {sighting.node for sighting in found})
     known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
     found += (each for each in _by_fencing(incident, times) if each.node in known)  # a target may be no node
@@ -138,10 +158,15 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
         return sighting.state
     old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
     if sighting.witness == _SHOWN:
-        stays = (before.is_exact and age_us <= STATUS_AGE) or _is_explained_by(old, new)
+        # The scheduler counts a node as online before crm_mon does.
+        is_joining = (
+            old == Membership.ONLINE and before.source is not None and bool(SCHEDULER_INPUT.search(before.source.file))
+        )
+        stays = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_explained_by(old, new)
     elif sighting.witness == _WRITES:
         has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LAST_LINES
-        stays = not (has_stopped and _is_own(before, sighting)) and old not in _UNWATCHED
+        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LAST_LINES
+        stays = is_exiting or (not (has_stopped and _is_own(before, sighting)) and old not in _UNWATCHED)
     elif sighting.witness == _OWN_OUTPUT:
         stays = old not in AWAY
     elif sighting.witness in (_JOINED, _MEMBER):
@@ -201,6 +226,15 @@ def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         yield _Sighting(END_OF_TIME, _OWN_OUTPUT, None, view.node, Membership.CUT_OFF, view.seen.source)
 
 
+def _by_death_of_corosync(incident: Incident) -> Iterator[_Sighting]:
+    """Yield that a node is no member without its corosync, where no other node reports the loss."""
+    for death in ends_of_corosync(incident):
+        time_us = death.time_us or 0
+        states = logged_about(incident, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
+        if death.writer and not any(each.value in GONE for each in states):
+            yield _of_event(death, death.writer, Membership.OFFLINE, _LOGGED, time_us)
+
+
 def _by_others(incident: Incident) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-state", "online-status"):
         if event.node and event.value in _THERE:
@@ -225,7 +259,9 @@ def _by_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _of_event(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
-        if fencing.done:
+        since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
+        is_back = fencing.only_listed and logged_by(incident, fencing.node, since_us, fencing.end_us, "stack-started")
+        if fencing.done and not is_back:
             yield _of_event(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
 
 
@@ -323,7 +359,8 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
         if event.time_us is not None
     ]
     ending = {Membership.STARTING, *AWAY} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
-    changes += [(period.begin_us, None) for period in periods if period.state in ending and period.begin_us]
+    ends = (each for each in periods if each.state in ending or (each.state == Membership.OFFLINE and each.is_exact))
+    changes += [(period.begin_us, None) for period in ends if period.begin_us]
     spans: list[Span] = []
     for time_us, source in sorted(changes, key=lambda change: change[0]):
         if spans and spans[-1].lasts:

@@ -74,8 +74,14 @@ def statuses(incident: Incident) -> tuple[Status, ...]:
         for snapshot in incident.snapshots
         if snapshot.shows_state
     ]
-    datable = [status for status in found if status.time_us is not None or not status.is_cib]
+    # An output without a time, as of crm_simulate, adds nothing to the XML of crm_mon beside it, and may be older.
+    with_xml = {_folder(each) for each in found if each.time_us and each.snapshot.format == "crm_mon-xml"} - {""}
+    datable = [each for each in found if each.time_us is not None or not (each.is_cib or _folder(each) in with_xml)]
     return tuple(sorted(datable or found, key=_order))
+
+
+def _folder(status: Status) -> str:
+    return status.snapshot.file.rpartition("/")[0]
 
 
 def _order(status: Status) -> tuple[int, int, int]:

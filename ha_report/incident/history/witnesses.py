@@ -23,7 +23,7 @@ from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.log_times import joined
 from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, Period, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.statuses import Status, statuses
+from ha_report.incident.history.statuses import Status, recorded_operation_times, statuses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
@@ -61,7 +61,7 @@ def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int,
     cib = _last_cib(incident)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
-        end_us = min(end_us, action.time_us)
+        end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
     blind = joined([*_blind_times(incident, node).touching(begin_us, end_us), *apart])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in blind)
     return [time for time in times if time[1] - time[0] > ROUND_TRIP]

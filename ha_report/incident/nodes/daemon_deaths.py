@@ -38,13 +38,13 @@ def deaths(incident: Incident) -> list[Event]:
     restarted = [event for event in respawned if not _has_death(event, died)]
     unexpected = [
         event
-        for event in (*died, *restarted, *_ends_of_corosync(incident))
+        for event in (*died, *restarted, *ends_of_corosync(incident))
         if event.reason not in _ASKED and not _after_split(incident, event)
     ]
     return sorted(unexpected, key=time_or_end)
 
 
-def _ends_of_corosync(incident: Incident) -> Iterator[Event]:
+def ends_of_corosync(incident: Incident) -> Iterator[Event]:
     """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
     latest: dict[str | None, int] = {}
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")

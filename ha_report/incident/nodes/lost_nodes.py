@@ -218,11 +218,10 @@ def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: in
         if not own or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
             return None
         last_us = own[-1].time_us or 0
-        if logged_about(incident, node, begin_us, restart_us, *_TO_FENCE):
-            return None  # the fencing dates it
     if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
         return None
     states = between(events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
+    states = [each for each in states if each.value in GONE or (each.time_us or 0) > last_us + ROUNDING]
     if time_us - last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
         return None
     signs = between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
@@ -247,7 +246,7 @@ def _shutdown(incident: Incident, left: Departure) -> list[Event]:
     begin = max([time_us - SHUTDOWN_ESCALATION, left.since_us - ROUNDING, *(start.time_us or 0 for start in starts)])
     restarts = logged_by(incident, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
     down_us = min([time_us + DEADTIME, *(max(start.time_us or 0, time_us) for start in restarts)])
-    end = time_us + ONE_MOMENT
+    down_us, end = (min(each, left.back_us or each) for each in (down_us, time_us + ONE_MOMENT))
     if _has_lost(incident, node, {report.writer for report in left.reports}, time_us, time_us):
         down_us = end = time_us  # it outlived its loss, so a later shutdown is another matter
     events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
