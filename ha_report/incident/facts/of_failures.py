@@ -232,7 +232,13 @@ def _times_banned(incident: Incident, resource: str, node: str, counts: list[Fai
     own = failures_at(incident, resource, failed_on)
     if own and all(is_forgotten(incident, failure) for failure in own):
         readings.append(seen(incident.window_us[1], None, is_on=False))
-    return times_on(readings)
+    return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
+
+
+def _is_renewed_at_once(run: list[TimeOn], ban: TimeOn) -> bool:
+    """Say whether a ban was back before the scheduler could act on its end."""
+    end_us = run[-1].end and run[-1].end.earliest_us
+    return ban.how == run[-1].how and (ban.begin.latest_us or END_OF_TIME) - (end_us or 0) < ROUNDING // 2
 
 
 def _reading(event: Event, how: str) -> Reading:

@@ -233,11 +233,19 @@ def _without_promoted(incident: Incident, name: str, runs: list[Run]) -> Iterato
         if last is None or _end_us(run) >= _end_us(last):
             last = run
     end = last.fact.end if last else None
-    if name in promoted_nowhere(incident) and (last is None or end is not None):
+    if _ends_unpromoted(incident, name) and (last is None or end is not None):
         is_known = end and end.latest_us and is_witnessed(incident, name, end.latest_us, _as_of_us(incident) or 0)
         begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
         fact = Fact(Kind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact
+
+
+def _ends_unpromoted(incident: Incident, name: str) -> bool:
+    """Say whether instances run at the end, and none is promoted; a status still lists one as that which was found dead."""
+    places = whereabouts(incident, name)
+    is_known = places.runs and places.every_node_known and not (places.possibly or places.unknown)
+    is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
+    return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)
 
 
 def moves(incident: Incident, kind: Kind) -> list[Fact]:

@@ -23,7 +23,7 @@ from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDI
 from ha_report.times import MILLISECOND
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
-_BEGINNING = ("start", "migrate_from", "promote")
+_BEGINNING = {Kind.RAN: ("start", "migrate_from"), Kind.PROMOTED: ("promote",)}
 
 
 class Run(NamedTuple):
@@ -69,9 +69,12 @@ def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
     shown_us = end_us if run.ended_by and run.ended_by.operation else min(confirmed_us, end_us)
     before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
     if before:
-        yield fact._replace(end=Bounds(before[0][0], None))
+        yield fact._replace(end=Bounds(_last_monitored_us(incident, run.first, before[0][0]), None))
         fact = fact._replace(begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), how="found")
-    yield fact._replace(end=Bounds(after[0][0], fact.end and fact.end.latest_us)) if after else fact
+    if after:
+        seen_us = last_of(fact.time_us, _last_monitored_us(incident, run.first, after[0][0]))
+        fact = fact._replace(end=Bounds(seen_us, fact.end and fact.end.latest_us))
+    yield fact
 
 
 def _runs(
@@ -87,11 +90,11 @@ def _runs(
         )
         following = periods[last + 1 : places[-1] + 4]
         after = periods[places[-1] + 1] if places[-1] + 1 < len(periods) else None
-        begin = _begin(incident, periods[places[0] - 1] if places[0] else None, first)
+        begin = _begin(incident, kind, periods[places[0] - 1] if places[0] else None, first)
         end = _end(incident, periods[last], following, has_role)
         end = _without_monitor(incident, begin, end)
         end = end and within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
-        how = "started" if first.operation in _BEGINNING else "found"
+        how = "started" if first.operation in _BEGINNING[kind] else "found"
         fact = Fact(
             kind,
             begin,
@@ -104,11 +107,11 @@ def _runs(
         yield Run(fact, first, next(iter(following), None), after, periods[last].confirmed_us)
 
 
-def _begin(incident: Incident, before: Period | None, first: Period) -> Bounds:
-    if recorded := _recorded_time(incident, first):
-        return recorded
-    if first.is_exact and first.operation in _BEGINNING:
-        return within(_requested_us(incident, first, before) or first.begin_us, first.begin_us)
+def _begin(incident: Incident, kind: Kind, before: Period | None, first: Period) -> Bounds:
+    if first.is_exact and first.operation in _BEGINNING[kind]:
+        return _recorded_time(incident, first) or within(
+            _requested_us(incident, first, before) or first.begin_us, first.begin_us
+        )
     is_known = before is not None and (before.state in DOES_NOT_RUN or before.state in RUNS)
     return within(before.begin_us if before and is_known else None, first.begin_us)
 
@@ -144,12 +147,19 @@ def _found_stopped_us(following: Sequence[Period]) -> int | None:
 def _last_known_us(incident: Incident, last: Period, after: Period) -> int | None:
     """Return until when a resource surely ran, by what ended its last good period."""
     if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
-        return last.end_us if after.state == State.UNKNOWN else last_of(last.confirmed_us, last.begin_us)
+        return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
     if after.operation == "monitor":
         return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
     if recorded := _recorded_time(incident, after):
         return recorded.earliest_us
     return _requested_us(incident, after, last) or after.begin_us
+
+
+def _last_monitored_us(incident: Incident, running: Period, unreported_us: int | None) -> int | None:
+    """Return until when a resource surely ran of which no failure was reported up to a time."""
+    interval_us = _interval_us(incident, running, None)
+    delay_us = interval_us + MONITOR_RUN if interval_us else 0
+    return last_of(running.begin_us, unreported_us and unreported_us - delay_us)
 
 
 def _recorded_time(incident: Incident, period: Period) -> Bounds | None:

@@ -236,14 +236,14 @@ def _by_death_of_corosync(incident: Incident) -> Iterator[_Sighting]:
 
 
 def _by_others(incident: Incident) -> Iterator[_Sighting]:
+    gone = departures_from_cluster(incident)
+    gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
     for event in events_of(incident, "node-state", "online-status"):
-        if event.node and event.value in _THERE:
+        if event.node and event.value in _THERE and (event.node, event.time_us) not in gone_again:
             has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
             yield _of_event(event, event.node, Membership.ONLINE, _JOINED if has_joined else _MEMBER, event.time_us)
         elif event.node and event.time_us is None and event.value in ("lost", "dead"):
             yield _of_event(event, event.node, Membership.LOST, _LOGGED, None)
-    gone = departures_from_cluster(incident)
-    gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
     for left in gone:
         yield _of_event(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
         if left.back_us is not None and (left.node, left.back_us) not in gone_again:

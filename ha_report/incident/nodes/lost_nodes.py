@@ -209,7 +209,7 @@ def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: in
     """Return by when a node went down that had started its cluster again before the others missed it."""
     begin_us = max(since_us, time_us - LONGEST_TOKEN)
     boot = next_boot(incident, node, begin_us)
-    if boot and boot.last_us:
+    if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
         last_us, restart_us = boot.last_us, boot.time_us
     else:  # it had been a member, so a start of corosync is its second
         starts = logged_by(incident, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
@@ -350,7 +350,9 @@ def _fenced_alive(incident: Incident, left: Departure) -> list[Event]:
         return []
     requests = (each.request for each in _resets(incident, left) if each.end_us <= left.time_us + FENCING_RESULT)
     pending = [each.line for each in requests if each and each.time_us < since_us]  # from before it joined
-    return distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_TO_FENCE)) or pending
+    missed_us = (left.reports[0].time_us or 0) - ONE_MOMENT
+    before = [each.results[0] for each in _resets(incident, left) if each.end_us < missed_us and not each.by_hand]
+    return distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_TO_FENCE)) or pending or before
 
 
 def _unclean(incident: Incident, left: Departure, time_us: int) -> list[Event]:
