@@ -7,9 +7,10 @@ from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.incident.grouping import grouped, in_runs
-from ha_report.incident.history.absences import absences
+from ha_report.incident.history.absences import absence_at, absences
 from ha_report.incident.history.bounds import Bounds, at, within
 from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.model import Membership
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import (
@@ -144,8 +145,12 @@ def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
 
 def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
     """Return when a failed fencing no longer mattered: a later one succeeded, or the node joined."""
-    if fencing.done or fencing.rejoined_us:
-        return at(fencing.end_us if fencing.done else fencing.rejoined_us)
+    if fencing.done:
+        return at(fencing.end_us)
+    if fencing.rejoined_us:
+        absence = absence_at(incident, fencing.node, fencing.end_us)
+        was_unwatched = absence is not None and absence.periods[-1].state == Membership.UNKNOWN
+        return within(fencing.end_us if was_unwatched else fencing.rejoined_us, fencing.rejoined_us)
     later = (each for each in fencings(incident) if each.node == fencing.node and each.end_us > fencing.end_us)
     if done := next((each for each in later if each.done), None):
         return at(done.end_us)

@@ -10,12 +10,12 @@ from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.facts.of_cluster import without_quorum
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
-from ha_report.incident.facts.of_runs import Run, done_us, killed_starts, runs_of
+from ha_report.incident.facts.of_runs import Run, done_us, killed_starts, runs_of, unanswered_start_us
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, all_gaps_of
-from ha_report.incident.history.last_state import is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, whereabouts
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
@@ -45,7 +45,9 @@ def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
         continues = before is not None and before.end_us == gap.begin_us and not runs.begun_at(gap.begin_us)
         fact = _of_gap(incident, gap, runs, continues=continues)
         stopped = stopped if continues else fact.begin
-        yield from _as_witnessed(incident, fact, stopped.latest_us)
+        for part in _as_witnessed(incident, fact, stopped.latest_us):
+            yield from _until_start_was_asked(incident, part)
+    yield from _before_found_runs(incident, name)
     is_down = is_down_now(incident, name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
         fact = _at_the_end(incident, name, runs, is_down=bool(is_down))
@@ -70,6 +72,39 @@ def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Ite
         else:
             yield fact._replace(kind=Kind.UNSEEN, end=at(until_us))
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
+
+
+def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
+    """Yield a time that is unseen only since a start got no answer as an outage up to that start, and the rest."""
+    name, stopped_us = fact.resource or "", fact.begin.latest_us
+    if fact.kind is Kind.UNSEEN and fact.node and stopped_us:
+        asked_us = unanswered_start_us(
+            incident, name, stopped_us, ((fact.end and fact.end.earliest_us) or END_OF_TIME) - ROUNDING
+        )
+        if asked_us and may_have_run_until(incident, name, stopped_us, asked_us - ROUNDING) is None:
+            yield fact._replace(kind=Kind.DOWN, end=Bounds(asked_us, fact.end and fact.end.latest_us))
+            fact = fact._replace(begin=at(asked_us))
+    yield fact
+
+
+def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
+    """Yield the outages whose end no log has: only a later status shows the service running again."""
+    is_single = name not in multi_node_resources(incident) and serves(incident, name)
+    for before, after in pairwise(runs_of(incident, Kind.RAN).get(name, ()) if is_single else ()):
+        begin, stop, found_us = before.fact.end, before.after, after.fact.time_us or 0
+        if after.first.is_exact or not (
+            stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us
+        ):
+            continue
+        logged_us = first_of(
+            *(history_of(incident).times.covered_until(node, begin.latest_us) for node in cluster_nodes(incident))
+        )
+        asked_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
+        if logged_us and logged_us < found_us:
+            end = within(asked_us or logged_us, found_us)
+            is_seen = is_witnessed(incident, name, begin.latest_us, end.earliest_us or 0)
+            fact = Fact(Kind.DOWN if is_seen else Kind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value)
+            yield _with_cause(incident, fact, before)
 
 
 def _around_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:

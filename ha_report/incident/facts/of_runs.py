@@ -6,7 +6,15 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_about, events_of, results_of, time_or_end
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    TimeIndex,
+    between,
+    events_about,
+    events_of,
+    results_of,
+    time_or_end,
+)
 from ha_report.incident.facts.model import Fact, Kind, lines, numbered, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at
@@ -23,6 +31,7 @@ from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDI
 from ha_report.times import MILLISECOND
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
+_ANSWERS = ("operation-result", "action-confirmed", "action-failed")
 _BEGINNING = {Kind.RAN: ("start", "migrate_from"), Kind.PROMOTED: ("promote",)}
 
 
@@ -150,6 +159,9 @@ def _last_known_us(incident: Incident, last: Period, after: Period) -> int | Non
         return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
     if after.operation == "monitor":
         return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
+    if after.cause == Cause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
+        asked_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
+        return _last_monitored_us(incident, last, asked_us)  # it may have failed because the service was dead
     if recorded := _recorded_time(incident, after):
         return recorded.earliest_us
     return _requested_us(incident, after, last) or after.begin_us
@@ -225,6 +237,20 @@ def done_us(incident: Incident, period: Period) -> int | None:
     steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
     later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
     return first_of(*(events[place].time_us for events, place in later if place < len(events))) or period.begin_us
+
+
+def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+    """Return when the last start in a time was requested, if no result follows it in that time."""
+    asked = [
+        each
+        for each in between(events_about(incident, [resource], *_REQUESTS), begin_us, end_us)
+        if each.operation == "start"
+    ]
+    if not asked:
+        return None
+    asked_us = asked[-1].time_us or 0
+    later = between(events_about(incident, [resource], *_ANSWERS), asked_us, end_us)
+    return None if any(each.operation == "start" for each in later) else asked_us
 
 
 @per_incident

@@ -334,10 +334,11 @@ def _halt(absence: Absence, begin: Bounds) -> Bounds:
 
 def _end(incident: Incident, absence: Absence, run: _Run) -> Bounds | None:
     last, after = absence.periods[-1], run.after
+    away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
-        return None if last.state != Membership.UNKNOWN else Bounds(last.begin_us, None)
+        return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
     if not after.is_exact or last.state == Membership.UNKNOWN:
-        return within(last.begin_us, after.begin_us)
+        return within(away_us, after.begin_us)
     joins = times_as_member(incident, absence.node)
     place = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[place : place + 1]), None)

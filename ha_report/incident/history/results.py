@@ -14,7 +14,7 @@ from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation,
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
-from ha_report.incident.tolerances import ROUNDING, WRONG_CLOCKS, ZONES
+from ha_report.incident.tolerances import CLOCKS, ROUNDING, WRONG_CLOCKS, ZONES
 from ha_report.times import microseconds
 
 AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
@@ -42,6 +42,7 @@ _ONLY_AFTER_SUCCESS = {
 _TELLING = frozenset({*AFTER_SUCCESS, "asyncmon"})
 _ENDING = ("stop", "demote", "migrate_to")
 _ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
+_NODE_LOST = "node lost"  # the status of a request whose node went before it answered
 _WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
 
 
@@ -49,16 +50,19 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
     own = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
     logged = _Logged(own)
-    confirmed = [
-        event
-        for event in _confirmed(incident)
-        if not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has(event)
-    ]
+    confirmed = [event for event in _confirmed(incident) if _fills_gap(event, times, logged)]
     return [
         *(_of_event(event, *times.time_of(event)) for event in (*own, *confirmed)),
         *(_of_end(times, *ended) for ended in ends_before_monitors(incident, own)),
         *(_of_record(incident, failed) for failed in incident.failed_operations if _is_news(failed, logged)),
     ]
+
+
+def _fills_gap(event: Event, times: LogTimes, logged: "_Logged") -> bool:
+    """Say whether the DC's line on an operation shows what the log of its node does not."""
+    if event.status == _NODE_LOST:
+        return not logged.has_answer(event)
+    return not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has(event)
 
 
 def _is_result(result: Event | FailedOperation) -> bool:
@@ -124,6 +128,11 @@ class _Logged:
             event.call is not None and self._is_near(event, event.call, ZONES)
         )
 
+    def has_answer(self, request: Event) -> bool:
+        """Say whether the node's own log has a result soon after a request."""
+        time_us = request.time_us or 0
+        return any_between(self._times.get(self._key(request, None), []), time_us - CLOCKS, time_us + WRONG_CLOCKS)
+
     def has_in_second_of(self, failed: FailedOperation) -> bool:
         """Say whether the node's own log has a failure of that operation in the second that a record gives."""
         times = self._failures.get((base_name(failed.resource), failed.node, failed.operation), [])
@@ -169,7 +178,8 @@ def _confirmed(incident: Incident) -> Iterator[Event]:
             if event.kind == "transition-ended" and event.status in _WITHOUT_PENDING:
                 yield from (_succeeded(request, event) for request in ended)
             elif event.kind == "node-state":  # it may have been carried out before the node was lost
-                yield from (request for request in ended if request.operation == "start")
+                starts = (request for request in ended if request.operation == "start" and _is_result(request))
+                yield from (request._replace(status=_NODE_LOST) for request in starts)
     yield from (request for request in pending.values() if request.operation not in _ENDING)  # it may be under way
 
 

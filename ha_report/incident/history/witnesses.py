@@ -48,7 +48,8 @@ def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: in
     for node in _at_times_blind(incident):
         limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
         for first_us, last_us in _blind_times(incident, node).touching(begin_us, limit_us):
-            if min(last_us, limit_us) - max(first_us, begin_us) > ROUND_TRIP:
+            is_lost = last_us < limit_us and _away(incident, node).touches(last_us, last_us)  # it needed no way back
+            if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
                 ends.append(min(last_us, limit_us))
     return None if not ends or _is_one_recovery(incident, resource, begin_us, end_us) else max(ends)
 

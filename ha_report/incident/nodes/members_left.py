@@ -88,7 +88,16 @@ def node_names(incident: Incident) -> dict[str, str]:
     for file in incident.facts:
         if isinstance(file.facts, StackFacts):
             names |= {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
-    return names | _last_name(incident, names)
+    return names | (_last_name(incident, names) or _last_member(incident, names))
+
+
+def _last_member(incident: Incident, names: dict[str, str]) -> dict[str, str]:
+    """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
+    lists = (event.value or "" for event in events_of(incident, "membership") if "Members[" in event.text)
+    ids = {node_id for members in lists for node_id in members.split()}
+    nodes = {node for node in _joins(incident) if node}
+    unnamed, without_id = ids - names.keys(), nodes - set(names.values())
+    return {unnamed.pop(): without_id.pop()} if len(ids) == len(nodes) and len(unnamed) == len(without_id) == 1 else {}
 
 
 def _last_name(incident: Incident, names: dict[str, str]) -> dict[str, str]:
