@@ -9,7 +9,7 @@ from ha_report.incident.facts.listing import facts_of
 from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.history.listing import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
+from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
 from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
@@ -232,27 +232,30 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
 def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
     """Yield the services that were down and run again, and apart from them those that only a request interrupted."""
     for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
-        recoveries = (recovery for recovery in state.recoveries if recovery.is_requested is is_requested)
-        if found := {each.name: longest for each in recoveries if (longest := _longest_of(incident, each))}:
-            whole = max(found.values(), key=_likely_length).whole
-            length, time = for_how_long(whole.length), clock_of(incident)(whole.time_us or 0)
-            words = {"names": list_text(list(found)), "length": length, "time": time}
-            if (
-                len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in found.values()})
-                == 1
-            ):
-                text = Phrase("{names}, {length|} around {time}", **words)
-            else:
-                text = Phrase("{names}, the longest {length|} around {time}", **words)
-            yield AnswerPart("plain", heading, text, ids_of(fact for each in found.values() for fact in each.outages))
+        names = (recovery.name for recovery in state.recoveries if recovery.is_requested is is_requested)
+        if by_name := {name: own for name in names if (own := _interruptions_of(incident, name))}:
+            facts = ids_of(fact for own in by_name.values() for each in own for fact in each.outages)
+            yield AnswerPart("plain", heading, _with_lengths(incident, by_name), facts)
 
 
-def _longest_of(incident: Incident, recovery: Recovery) -> Interruption | None:
-    """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
-    over = (fact for fact in of_services(incident, [recovery.name], Kind.DOWN) if fact.end and fact.begin.earliest_us)
+def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
+    """Return services with the length and time of their longest interruption."""
+    every = [each for own in by_name.values() for each in own]
+    longest = max(every, key=_likely_length).whole
+    time = clock_of(incident)(longest.time_us or 0)
+    words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
+    if len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in every}) == 1:
+        return Phrase("{names}, {length|} around {time}", **words)
+    if len(by_name) == 1:
+        return Phrase("{names}, {count} times, the longest {length|} around {time}", count=f"{len(every):,}", **words)
+    return Phrase("{names}, the longest {length|} around {time}", **words)
+
+
+def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
+    """Return the interruptions of a service; those that were wholly on request count only if there was no other."""
+    over = (fact for fact in of_services(incident, [name], Kind.DOWN) if fact.end and fact.begin.earliest_us)
     found = interruptions(fact for fact in over if fact.how not in ON_PURPOSE)
-    unplanned = [each for each in found if any(fact.how != "request" for fact in each.outages)]
-    return max(unplanned or found, key=_likely_length, default=None)
+    return [each for each in found if any(fact.how != "request" for fact in each.outages)] or found
 
 
 def _likely_length(interruption: Interruption) -> int:

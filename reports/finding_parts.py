@@ -21,6 +21,7 @@ LABELS = {
     Aspect.RULED_OUT: Phrase("Ruled out"),
     Aspect.OPEN: Phrase("Still open"),
     Aspect.IMPACT: Phrase("Impact"),
+    Aspect.MEANING: Phrase("What it means"),
 }
 
 

@@ -100,7 +100,9 @@ def _in_short(finding: Finding) -> str:
     """Return the cause of a finding, and the end of what followed."""
     parts = [part for group in labelled_parts(finding) for part in group.parts]
     causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
-    return Phrase.joined([*causes, *[part.sentence for part in parts if part.aspect is Aspect.IMPACT][-1:]])
+    return Phrase.joined(
+        [*causes, *[part.sentence for part in parts if part.aspect in (Aspect.IMPACT, Aspect.MEANING)][-1:]]
+    )
 
 
 def has_logs(incident: Incident) -> bool:

@@ -19,7 +19,16 @@ ANSWER_ROWS, TITLE_ROWS = 6, 3
 EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be shown
 MOST_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
-_IMPORTANCE = (Aspect.SAID, Aspect.CAUSE, Aspect.DIFFERS, Aspect.CHANGED, Aspect.OPEN, Aspect.IMPACT, Aspect.RULED_OUT)
+_IMPORTANCE = (
+    Aspect.SAID,
+    Aspect.CAUSE,
+    Aspect.DIFFERS,
+    Aspect.CHANGED,
+    Aspect.OPEN,
+    Aspect.IMPACT,
+    Aspect.MEANING,
+    Aspect.RULED_OUT,
+)
 _SENTENCE_END = when_used(r"(?<=\.)(?= )|(?<=。)")
 _OPEN_QUOTATION = when_used(r"“[^”]*$|「[^」]*$")
 _COLOUR = when_used(r"\x1b\[[\d;]*m")

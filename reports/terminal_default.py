@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
-from reports.excerpts import important_steps
+from reports.excerpts import key_steps
 from reports.finding_parts import labelled_parts, short_title
 from reports.remedy_steps import RemedyStep, plan_of
 from reports.report_data import Report, StoryStep
@@ -124,8 +124,8 @@ def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Term
     if not (story and most):
         return
     yield from terminal.heading(terminal.say("What else happened"))
-    for number in sorted(important_steps(story, most)):
-        yield from story_lines(story[number], report, terminal)
+    for step in key_steps(story, most):
+        yield from story_lines(step, report, terminal)
 
 
 def _notes(report: Report, terminal: Terminal) -> Iterator[str]:

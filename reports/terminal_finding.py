@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own
 COMMAND_INDENT = "     "
-_RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT)  # their parts are one paragraph
+_RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
 
 
 def answer(report: Summary, terminal: Terminal) -> Iterator[str]:

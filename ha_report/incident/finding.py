@@ -78,7 +78,7 @@ class Aspect(Enum):
     RULED_OUT = "ruled out"
     OPEN = "open"  # a cause that the files neither confirm nor rule out
     IMPACT = "impact"  # facts that followed; only impact/from_facts.py tells them
-    MEANING = "impact"  # noqa: PIE796  # what can or cannot happen because of it
+    MEANING = "meaning"  # what can or cannot happen because of it
 
 
 class Part(NamedTuple):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
-from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES, TRANSFERS
+from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.step import Step
@@ -84,7 +84,9 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
 def _opening(subject: Subject) -> str | Statement:
     """Return the first thing that went wrong, without its cause, which has a section of its own."""
     incident, finding = subject.incident, subject.finding
-    if triggers := subject.of_kind(*_TRIGGERS) or subject.of_kind(Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE):
+    unplanned = [fact for fact in subject.of_kind(*_TRIGGERS) if fact.how != "request"]
+    outages = [fact._replace(end=None) for fact in subject.of_kind(Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE)]
+    if triggers := unplanned or outages or subject.of_kind(Kind.ABSENT):
         return began(incident, alike(triggers)[0], clock_of(incident))
     if finding is None or not has_cause(finding):
         return as_sentence(subject.report.verdict.sentence)
@@ -135,8 +137,7 @@ def _done(subject: Subject, steps: Sequence[Step]) -> Iterator[Statement]:
 def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end.  Of a service that is down, its bans go without saying."""
     incident, finding = subject.incident, subject.origin or subject.finding
-    troubles = lasting_of_services(incident, sorted(subject.resources), *OUTAGES, Kind.RAN_TWICE)
-    troubles = [fact for fact in troubles if fact.how not in ON_PURPOSE]
+    troubles = list(subject.lasting_outages())
     running = subject.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in subject.of_kind(Kind.BANNED) if fact.lasts and fact.resource in running]
     holds = lasting_of_services(incident, sorted(subject.resources), Kind.HELD)

@@ -8,11 +8,11 @@ from ha_report.incident.configuration_lookups import primitives_in, serves
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.effects import OUTAGES, with_effects
 from ha_report.incident.facts.listing import during, fact_with_id, facts_of, of_resource
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.chapters import QUIET
-from ha_report.incident.tolerances import NEW_MEMBERSHIP
+from ha_report.incident.tolerances import BRIEF_OUTAGE, NEW_MEMBERSHIP
 from ha_report.times import microseconds
 from reports.report_data import Report
 
@@ -46,7 +46,9 @@ class Subject:
     def facts(self) -> list[Fact]:
         """What the headline explains and what is still down, with what led to that and followed from it."""
         explained = _last_episode(with_effects(self.incident, self._explained()))
-        known = [*explained, *self._lasting_outages()]
+        outages = (fact for fact in explained if fact.kind in OUTAGES and fact.lasts)
+        since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
+        known = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
         causes = [fact_with_id(self.incident, fact.follows) for fact in known if fact.follows]
         facts = with_effects(self.incident, [*known, *causes])
         return [fact for fact in facts if fact.kind is Kind.FAILED or serves(self.incident, fact.resource or "")]
@@ -61,7 +63,8 @@ class Subject:
         if self.finding is None:
             yield from facts_of(self.incident, Kind.FAILED)
 
-    def _lasting_outages(self) -> Iterator[Fact]:
+    def lasting_outages(self) -> Iterator[Fact]:
+        """Yield all that is down when the files end, also from an earlier incident."""
         for outage in self.report.state.outages:
             for name in primitives_in(self.incident, outage.name):
                 yield from (fact for fact in of_resource(self.incident, name, *OUTAGES, Kind.RAN_TWICE) if fact.lasts)

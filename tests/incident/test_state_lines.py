@@ -51,3 +51,8 @@ def test_a_sentence_with_no_fact_or_an_unknown_one_is_caught(read):
     assert without_facts(report) == []
     report.story = report.story[0]._replace(facts=()), report.story[1]._replace(facts=("moved-9",))
     assert without_facts(report) == [f"story: {step.sentence}" for step in report.story]
+
+
+def test_one_length_does_not_stand_for_several_interruptions(read):
+    incident = read(start(0), stop(100), start(109), stop(200), start(204))
+    assert "Was down: web, 2 times, the longest for 9 s around 10:01:40" in state_lines(incident)

@@ -55,7 +55,9 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
         None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER and is_recovery(incident, fact))
     )
     present = _present(incident, causes, effects)
-    ends = {fact.end for fact in effects if fact.kind in OUTAGES}
+    ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
+        fact.end for fact in effects if fact.kind in TRANSFERS
+    }
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
     yield from (began(incident, same, clock) for same in alike(recoveries))
     yield from told(incident, (fact for fact in present if fact not in recoveries), clock)
@@ -86,7 +88,8 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
 def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     """Yield the facts of each thing that happened more than once on a node."""
     for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
-        if sum(fact.occurrences for fact in same) > len({(fact.node, fact.others) for fact in same}):
+        places = {(fact.node, fact.others if fact.kind is Kind.LINK_DOWN else ()) for fact in same}
+        if sum(fact.occurrences for fact in same) > len(places):
             yield same
 
 

@@ -108,7 +108,7 @@ def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
     for fact in facts_of(incident, Kind.ABSENT, Kind.LINK_DOWN, Kind.SPLIT):
         if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
             continue  # corosync formed two memberships in a row
-        is_fenced = fact.how == Onset.FENCED.value and following(incident, fact, Kind.FENCED)
+        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and following(incident, fact, Kind.FENCED)
         is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
         if not (fact.kind is Kind.SPLIT or is_fenced or is_unseen):
             yield FactBoundary(fact)

@@ -5,6 +5,13 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
+_OPERATIONS = {
+    "monitor": Phrase("health check"),
+    "promote": Phrase("promotion"),
+    "demote": Phrase("demotion"),
+    "migrate_to": Phrase("migration"),
+    "migrate_from": Phrase("migration"),
+}
 UNPROMOTED_RUN = "unpromoted"  # as the detail of a run that is told while no instance is promoted
 
 
@@ -53,7 +60,7 @@ def _is_promoted(slots: Slots) -> Phrase:
 
 def _failed(slots: Slots) -> Phrase:
     fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
-    operation = Phrase("health check") if fact.detail == "monitor" else fact.detail
+    operation = _OPERATIONS.get(fact.detail or "", fact.detail)
     if fact.how == "reported":
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
     elif operation is None:

@@ -144,7 +144,7 @@ def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
     if len(listed) == 1:
         return [listed]
     places = {fact.id: place for place, fact in enumerate(listed)}
-    compared = [fact._replace(begin=fact.end or Bounds(), how=None) for fact in listed] if by_end else listed
+    compared = [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in listed] if by_end else listed
     sets = (run for same in grouped(compared, _without_resource).values() for run in in_runs(same, _is_together))
     ordered = sorted(_across_nodes(sets), key=lambda same: places[same[0].id])
     return [[listed[places[fact.id]] for fact in same] for same in ordered]
