@@ -51,9 +51,7 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     clock = clock_of(incident)
     yield from (recurred(same, clock) for same in _repeated(causes))
     yield from told(incident, _past(effects, {fact.id for fact in causes}), clock)
-    yield from filter(
-        None, (ended([fact], clock) for fact in effects if fact.kind in _ENDS_MATTER and is_recovery(incident, fact))
-    )
+    yield from filter(None, (ended(same, clock) for same in alike(_over(incident, effects), by_end=True)))
     present = _present(incident, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
@@ -112,6 +110,15 @@ def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
     """Yield the effects that are over.  The title tells the causes, and a fencing that its node went down."""
     for fact in effects:
         if not fact.lasts and fact.id not in causes and fact.kind not in (Kind.ABSENT, Kind.BANNED, Kind.HELD):
+            yield fact
+
+
+def _over(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]:
+    """Yield the effects whose end is news.  That a ban ends when its node restarts is not."""
+    restarted = {fact.node for fact in effects if fact.kind in (Kind.ABSENT, Kind.FENCED)}
+    for fact in effects:
+        is_lifted = fact.kind is Kind.BANNED and not fact.lasts and fact.node not in restarted
+        if is_lifted or (fact.kind in _ENDS_MATTER and is_recovery(incident, fact)):
             yield fact
 
 

@@ -197,6 +197,10 @@ def _banned(slots: Slots) -> Phrase:
     )
 
 
+def _ban_ended(slots: Slots) -> Phrase:
+    return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
+
+
 def _is_banned(slots: Slots) -> Phrase:
     words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
@@ -267,7 +271,7 @@ BEGAN: dict[Kind, Wording] = {
     Kind.HELD: _held,
     Kind.CLEANED_UP: _cleaned_up,
 }
-ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted}
+ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted, Kind.BANNED: _ban_ended}
 HOLDS: dict[Kind, Wording] = {
     Kind.RAN: _runs,
     Kind.PROMOTED: _is_promoted,
