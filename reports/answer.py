@@ -139,7 +139,9 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     first = min(facts, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
-    is_status = any(abs((each.time_us or 0) - first.time_us) < SECOND for each in incident.snapshots)
+    is_status = any(
+        abs((each.time_us or 0) - first.time_us) < SECOND for each in incident.snapshots if each.format != "cib"
+    )
     is_last = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
     if first.begin.earliest_us is None and first.follows is None and is_status and is_last:
         return None

@@ -91,7 +91,9 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
     incident = read(RUNNING + BOOT)
     assert history_of(incident).nodes["node02"][-1].state == Membership.BOOTED
     assert is_node_up(incident, "node02") is False
-    assert "The log of node02 ends without a shutdown" in [step.sentence for step in steps(incident)]
+    assert "node02 went silent between 02:01:20 and 02:01:37 without a shutdown" in [
+        step.sentence for step in steps(incident)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -254,7 +256,9 @@ def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
 def test_a_stop_of_the_cluster_names_who_asked_for_it(read):
     sudo = "02:01:30 sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs cluster stop\n"
     incident = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
-    assert titles(incident, "node-shutdown") == ["node02 was shut down cleanly at 02:01:36: alice ran pcs cluster stop"]
+    assert titles(incident, "node-shutdown") == [
+        "node02 left the cluster cleanly at 02:01:36: alice ran pcs cluster stop"
+    ]
 
 
 def test_a_job_that_was_running_is_named_but_not_blamed_for_a_reboot(read):

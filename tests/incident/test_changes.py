@@ -283,7 +283,7 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
     incident = read(RUNS, setting(10.5, 6, 81), stop(10), start(100))
     with_system(incident, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
     story = with_change_steps(incident, steps(incident))
-    assert [step.kind for step in story][:4] == ["started", "changed", "stopped", "changed"]
+    assert [step.kind for step in story][:4] == ["started", "changed", "down", "changed"]
     assert story[3].sentence == "Someone changed the packages p0, p1, p2, p3, p4 and 4 more on red"
 
 

@@ -87,7 +87,7 @@ def test_a_cib_shows_where_a_resource_runs_and_since_when(read):
 
 
 def test_a_cib_shows_since_when_a_resource_is_down(read):
-    assert first_line(read(files={"cib.xml": with_history("stop")}))[0] == "Down now: web, since 10:00:10"
+    assert first_line(read(files={"cib.xml": with_history("stop")}))[0] == "Down now: web, since 10:00:10 or earlier"
 
 
 def test_a_cib_without_a_status_has_nothing_down_and_no_node_lost(read):
@@ -177,7 +177,8 @@ def test_what_does_not_start_after_it_was_enabled_is_down_since_then(read):
         stop(502),
     )
     assert (
-        first_line(read(*lines, files={"s.txt": status(row("web", "Stopped"))}))[0] == "Down now: web, since 10:08:20"
+        first_line(read(*lines, files={"s.txt": status(row("web", "Stopped"))}))[0]
+        == "Down now: web, since some time between 10:08:20 and 11:00:00"
     )
 
 
@@ -191,7 +192,7 @@ def test_a_deleted_resource_is_not_down_and_needs_no_remedy(read):
 
 def test_an_interruption_by_a_standby_is_one_on_request(read):
     lines = start(0), scheduler(9, "Node red is in standby-mode"), stop(10), start(12, node="blue")
-    assert "Interrupted on request: web, for 2 s" in first_line(read(*lines))
+    assert "Interrupted on request: web, for 2 s around 10:00:10" in first_line(read(*lines))
 
 
 def test_a_long_gap_in_the_log_of_one_node_is_no_downtime(read):
@@ -262,7 +263,7 @@ def test_a_node_that_was_fenced_during_its_shutdown_was_not_shut_down_cleanly(re
 def test_each_node_has_its_own_time_of_shutdown(read):
     request = controller(0, "red", "Creating shutdown request for blue")
     incident = read(request, stack_stopped(5, "blue"), lost(6, "blue"), stack_stopped(90, "red"))
-    assert first_line(incident)[0] == "Node down: blue since 10:00:05 and red since 10:01:30"
+    assert first_line(incident)[0] == "Node down: blue since 10:00:05, red since 10:01:30"
 
 
 def test_what_a_node_knew_of_others_before_it_was_down_no_longer_holds(read):
@@ -310,7 +311,7 @@ def test_a_failure_that_was_recovered_from_ranks_below_the_loss_that_keeps_the_r
     findings = findings_of(read(*recovered, lost(30, "blue"), fenced(32, "blue"), files={"s.txt": shown}))
     errors = [found for found in findings if found.severity == "error"]
     assert (errors[0].rule, errors[-1].rule) == ("node-lost", "service-died")
-    assert "running again on blue" in errors[-1].cause
+    assert "started again on blue" in errors[-1].cause
 
 
 def test_an_error_of_an_agent_is_no_failure_without_a_result_or_with_a_good_one(read):

@@ -69,9 +69,9 @@ def test_equal_sides_come_together_and_a_node_that_was_cut_off_comes_back(read, 
     assert [step.kind for step in steps(read(*lines))] == keys
 
 
-def test_what_stopped_on_two_nodes_was_restarted_on_the_one_where_it_starts(read):
+def test_what_stopped_on_two_nodes_moved_from_the_one_where_it_stopped_last(read):
     log = read(start(0), start(5, node="blue"), stop(100), stop(102, node="blue"), start(104))
-    assert sentences(log)[2:] == ["web stopped on blue", "web started again on red, down for 2 s"]
+    assert sentences(log)[2:] == ["web stopped on red", "web moved from blue to red, down for 2 s"]
 
 
 def test_two_resources_that_start_with_the_cluster_are_one_step(read):
@@ -89,5 +89,5 @@ def test_a_split_that_a_fencing_ended_is_no_reunion(read):
 
 
 def test_a_standby_that_only_the_scheduler_shows_has_no_exact_time(read):
-    log = read(start(0), scheduler(9, "determine_online_status: Node red is standby"))
+    log = read(start(0), scheduler(9, "determine_online_status: Node red is in standby-mode"))
     assert sentences(log)[1:] == ["red was put in standby at or before 10:00:09"]

@@ -166,7 +166,7 @@ def test_each_finding_has_an_address_and_its_own_markdown():
 def test_what_happened_is_told_in_sentences():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
     story = html[html.index('<section id="story"') :]
-    assert '<span class="message">node02: start of r_ip failed ([findif] failed)</span>' in story
+    assert '<span class="message">r_ip failed to start on node02 ([findif] failed)</span>' in story
     assert '<span class="message">r_ip started on node01</span>' in story
 
 

@@ -46,7 +46,7 @@ def test_the_keys_are_those_of_the_contract_in_its_order(document):
     assert list(document) == [
         "schema", "generator", "sources", "window", "cluster", "nodes", "resources", "failed_operations",
         "findings", "story", "timeline", "placement", "downtime", "inputs", "why", "state", "notes", "changes",
-        "differences", "facts",
+        "differences", "facts", "state_lines",
     ]  # fmt: skip
     assert list(document["failed_operations"][0]) == [
         "resource", "agent", "operation", "interval_ms", "node", "call", "rc", "rc_text", "status", "exit_reason",
@@ -67,7 +67,7 @@ def test_the_story_is_told_step_by_step(document):
     steps = [(step["kind"], step["severity"], step["source"]) for step in document["story"]]
     assert ("started", "good", {"file": "node01/pacemaker.log", "line": 503}) in steps
     assert [step["text"] for step in document["story"] if step["kind"] == "failed"] == [
-        "node02: start of r_ip failed ([findif] failed)"
+        "r_ip failed to start on node02 ([findif] failed)"
     ]
 
 

@@ -61,6 +61,7 @@ def test_a_failure_has_its_words_and_its_lines_those_of_the_log_of_its_node_firs
     [mark] = failure_marks(incident(failed_operations=[FAILED_START._replace(sources=places)]), rows)["r_ip"]
     assert [line.line for line in mark.evidence] == [9, 7, 3]
     assert dict(mark.words) == {
+        "sentence": "r_ip failed to start on node02",
         "resource": "r_ip", "operation": "start", "node": "node02", "result": "error (rc 1)", "reason": "[findif] failed",
     }  # fmt: skip
 

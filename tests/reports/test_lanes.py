@@ -95,7 +95,7 @@ def test_a_fenced_node_is_marked_with_who_fenced_it():
     ]  # fmt: skip
     lanes = {lane.name: lane for lane in timeline_of(incident(events, nodes=[NodeState("node02", "online")])).nodes}
     [mark] = lanes["node02"].marks
-    assert (mark.kind, dict(mark.words)["by"]) == ("fenced", "node01")
+    assert (mark.kind, dict(mark.words)["sentence"]) == ("fenced", "node02 was fenced by node01")
     assert states(lanes["node02"]) == [(0, "online", False), (10, "fenced", False)]
 
 

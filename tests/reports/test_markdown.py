@@ -45,7 +45,9 @@ def test_proof_and_commands_stand_in_fences():
 
 def test_what_happened_is_a_list_with_what_went_wrong_in_bold():
     text = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
-    assert "- 02:01:35.575 **node02: start of r_ip failed (\\[findif\\] failed)** (`node02/pacemaker.log:365`)" in text
+    assert (
+        "- 02:01:35.575 **r_ip failed to start on node02 (\\[findif\\] failed)** (`node02/pacemaker.log:365`)" in text
+    )
     assert "- 02:01:35.699 r_ip started on node01 (`node01/pacemaker.log:503`)" in text
 
 

@@ -22,7 +22,7 @@ Failed Resource Actions:
     last-rc-change='Mon May  4 09:59:40 2026', queued=0ms, exec=252ms
 """
 ORDER = "node 1: red\nnode 2: blue\nprimitive disk anything\nprimitive web apache\norder first Mandatory: disk web\n"
-BLOCKED = "blocked on red: the cluster takes no further action on it there until a clean-up"
+BLOCKED = "blocked on red until a clean-up"
 
 
 def first(folder, status, configuration=""):
@@ -40,13 +40,7 @@ def test_only_a_blocked_resource_is_said_to_wait_for_a_clean_up(tmp_path, action
     assert not blocked or "$ crm_resource --cleanup --resource disk --node red" in finding.remedy
 
 
-@pytest.mark.parametrize(
-    ("configuration", "words"),
-    [
-        (ORDER, "web depends on it and is also stopped."),
-        ("", "web is not running, perhaps because it needs disk."),
-    ],
-    ids=["order known", "order unknown"],
-)
-def test_what_needs_it_is_named(tmp_path, configuration, words):
-    assert words in first(tmp_path, STATUS.format(blocked=" (blocked)"), configuration).cause
+@pytest.mark.parametrize("configuration", [ORDER, ""], ids=["order known", "order unknown"])
+def test_only_what_is_known_to_need_it_is_named(tmp_path, configuration):
+    cause = first(tmp_path, STATUS.format(blocked=" (blocked)"), configuration).cause
+    assert ("web is not running anywhere." in cause) is bool(configuration)

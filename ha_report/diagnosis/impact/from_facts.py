@@ -13,6 +13,7 @@ from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import UNPROMOTED
+from ha_report.incident.tolerances import FLAPPING
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import Statement, alike, began, ended, recurred, told, told_time
 from ha_report.incident.wording.times import clock_of
@@ -84,10 +85,12 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
 
 
 def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
-    """Yield the facts of each thing that happened more than once on a node."""
+    """Yield the facts of each thing that happened more than once on a node, or again after a long time."""
     for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
         places = {(fact.node, fact.others if fact.kind is Kind.LINK_DOWN else ()) for fact in same}
-        if sum(fact.occurrences for fact in same) > len(places):
+        times = [fact.time_us for fact in same if fact.time_us]
+        is_spread = bool(times) and max(times) - min(times) > FLAPPING
+        if is_spread or sum(fact.occurrences for fact in same) > len(places):
             yield same
 
 

@@ -6,12 +6,14 @@ from ha_report.incident.constraints import tied_to, ties
 from ha_report.incident.event_lookups import TimeIndex
 from ha_report.incident.facts.listing import during, facts_of, following, of_resource
 from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.tolerances import CLOCKS, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
+from ha_report.incident.operations.fenced_for_failure import decision_to_fence
+from ha_report.incident.tolerances import CLOCKS, FENCING_DEVICE, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
 
 OUTAGES = (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
 TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
@@ -52,9 +54,10 @@ def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
         if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
             yield outage
-    if failure.detail in ("stop", "demote") and failure.time_us is not None:
-        requests = during(incident, (failure.time_us - CLOCKS, failure.span[1] + CLOCKS), Kind.FENCING_REQUESTED)
-        yield from (request for request in requests if request.node == failure.node)
+    if failure.time_us and (failure.detail == "stop" or failure.id in _blamed_for_fencing(incident)):
+        span = failure.time_us, failure.span[1] + FENCING_DEVICE
+        fencings = during(incident, span, Kind.FENCING_REQUESTED, *FENCING_RESULTS)
+        yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
 
 def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
@@ -128,6 +131,12 @@ def _begun_during(incident: Incident, cause: Fact, *kinds: Kind) -> Iterator[Fac
 def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
     """Return the outages that began between two times."""
     return _outages_by_begin(incident).touching(first_us, last_us)
+
+
+@per_incident
+def _blamed_for_fencing(incident: Incident) -> set[str]:
+    """Return the ids of the failures for which the scheduler decided to fence; the request itself may be in no log."""
+    return {fact.id for failure, fact in failed_facts(incident).items() if decision_to_fence(incident, failure)}
 
 
 @per_incident

@@ -104,6 +104,8 @@ def _went_down(slots: Slots) -> Phrase:
 
 def was_down(slots: Slots) -> Phrase:
     """Return the total length of some outages, of which the fact is the last."""
+    if not (slots.length or slots.fact.lasts):
+        return Phrase("The records do not show the length of the outage of {resources}", **slots.words)
     if slots.fact.occurrences > 1:
         return Phrase("{what}, in {count} interruptions", what=_went_down(slots), count=f"{slots.fact.occurrences:,}")
     if slots.fact.lasts and slots.length and not slots.since:

@@ -105,8 +105,12 @@ def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
 def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Say for how long at least one of some resources was down."""
     wholes = [each.whole for each in interruptions(outages)]
-    if not wholes[-1].lasts:
-        return stating(Phrase("Service was interrupted {length|}", length=_total_length(incident, wholes)), outages)
+    if wholes[-1].end and not _total_length(incident, wholes):
+        return stating(
+            Phrase("Service became available {when|}", when=when(wholes[-1].end, clock_of(incident))), outages
+        )
+    if wholes[-1].end:
+        return stating(Phrase("Service was interrupted {length}", length=_total_length(incident, wholes)), outages)
     if length := _total_length(incident, wholes[-1:]):
         return stating(Phrase("The outage has lasted {length} and is not over", length=length), outages)
     return stating(Phrase("The outage is not over, and the records do not show when it began"), outages)

@@ -45,6 +45,10 @@ def since(time: Bounds, clock: Clock) -> str:
         return Phrase("since {time}", time=clock(latest_us))
     if latest_us - earliest_us <= ABOUT:
         return Phrase("since about {time}", time=clock(latest_us))
+    if earliest_us and latest_us - earliest_us > WIDEST_RANGE:
+        return Phrase(
+            "since some time between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us)
+        )
     return Phrase("since {time} or earlier", time=clock(latest_us))
 
 
