@@ -51,3 +51,32 @@ def test_a_second_dc_shows_a_split_unless_the_node_was_reset(read, fencing, spli
     second_dc = controller(40, "red", "Another DC detected: blue (op=noop)")
     incident = read(LEADS, back(1, "blue"), lost(20, "blue"), *fencing, back(40, "blue"), second_dc)
     assert len(facts_of(incident, Kind.SPLIT)) == splits
+
+
+def fencer(second, text):
+    return line(second, "red", "pacemaker-fenced", f"notice: {text}")
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "how"),
+    [
+        ("Received manual confirmation that blue has been fenced", Kind.FENCING_CONFIRMED, None),
+        ("Peer's 'reboot' action targeting blue for client crmd.8 timed out", Kind.FENCING_FAILED, "timed out"),
+        (
+            "Failing action 'reboot' targeting blue originating from client crmd.8@green: Originator is dead",
+            Kind.FENCING_FAILED,
+            "error",
+        ),
+    ],
+)
+def test_the_fencer_alone_shows_how_a_fencing_ended(read, text, kind, how):
+    incident = read(LEADS, back(1, "blue"), lost(20, "blue"), fencer(30, text))
+    [fact] = facts_of(incident, Kind.FENCED, Kind.FENCING_FAILED, Kind.FENCING_CONFIRMED)
+    assert (fact.kind, fact.node, fact.how, fact.others) == (kind, "blue", how, ())
+
+
+def test_a_remote_node_that_asked_to_leave_is_away_from_the_stop_of_its_connection(read):
+    asks = controller(20, "red", "far requested shutdown of its remote connection")
+    incident = read(LEADS, back(1, "far"), start(1, "far"), asks, stop(23, "far"))
+    assert told(incident, Kind.ABSENT) == [("absent", 23, None)]
+    assert facts_of(incident, Kind.ABSENT)[0].how == "request"

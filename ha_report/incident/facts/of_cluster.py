@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
-from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.facts.of_nodes import absent
 from ha_report.incident.grouping import grouped, in_runs
@@ -18,7 +18,7 @@ from ha_report.incident.nodes.members_left import label_of, node_names, times_as
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
-from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, ONE_MOMENT
+from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
@@ -216,6 +216,8 @@ def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Itera
     if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
         readings.append(seen(status.time_us and status.order_us, status.source, is_on=False))
     for on in times_on(readings):
+        if on.end and node and _is_starting(incident, node, on.begin.time_us or 0):
+            continue
         halt = _next_halt(incident, node, on.begin.time_us or 0) if node and on.begin.time_us else None
         is_gone_first = halt and (on.end is None or (halt.latest_us or 0) < (on.end.latest_us or END_OF_TIME))
         end = halt if is_gone_first else on.end
@@ -223,6 +225,12 @@ def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Itera
             end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCKS
         ):  # not only while a membership formed
             yield Fact(Kind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
+
+
+def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
+    """Say whether a node has just started its cluster, and has not had quorum since."""
+    recent = logged_by(incident, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
+    return bool(recent) and {each.kind for each in recent if each.value not in _WITHOUT_QUORUM} == {"stack-started"}
 
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:

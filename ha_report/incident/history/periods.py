@@ -37,7 +37,7 @@ from ha_report.incident.history.statuses import (
     statuses,
     with_recorded_begin,
 )
-from ha_report.incident.history.switches import was_in_maintenance
+from ha_report.incident.history.switches import has_left_running
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -250,8 +250,8 @@ class _Recorder:
         if period.state in _AFTER_NODE:
             state, cause = _AFTER_NODE[period.state]
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
-            if is_orderly and self._active[period.node] and was_in_maintenance(self._incident, period.begin_us or 0):
-                state, cause = State.POSSIBLY_RUNNING, None  # the cluster stops nothing then
+            if is_orderly and self._active[period.node] and has_left_running(self._incident, period):
+                state, cause = State.POSSIBLY_RUNNING, None
             for name in list(self._active[period.node]):
                 before = self.periods[name][period.node][-1]
                 is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)

@@ -6,12 +6,13 @@ from typing import NamedTuple
 from ha_report.incident.changes.change import DELETED, SETTING, Change
 from ha_report.incident.changes.revisions import saved_configurations
 from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
-from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.bounds import UNKNOWN_TIME, Bounds, at, last_of, within
+from ha_report.incident.history.model import NodePeriod
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
-from ha_report.incident.tolerances import CLOCKS
+from ha_report.incident.tolerances import CLOCKS, NEW_MEMBERSHIP
 
 
 class Reading(NamedTuple):
@@ -117,3 +118,10 @@ def was_in_maintenance(incident: Incident, time_us: int) -> bool:
         (span.begin.latest_us or 0) <= time_us and (span.end is None or time_us <= (span.end.earliest_us or 0))
         for span in cluster_maintenance(incident)
     )
+
+
+def has_left_running(incident: Incident, shutdown: NodePeriod) -> bool:
+    """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
+    time_us = shutdown.begin_us or 0
+    said = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCKS, "left-running")
+    return bool(said) or was_in_maintenance(incident, time_us)
