@@ -102,16 +102,16 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
 def _state_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
     """Return the ranks, led by a claim that explains a service that is down.
 
-    A lasting error of a node or of the whole cluster keeps the lead over a claim that knows no cause: it may be the cause.
+    A lasting error keeps the lead over a claim that knows no cause: it may be the cause.
     """
     down = {name for name in unintended_outages(incident) if is_down_now(incident, name)}
     best = next((number for number in ranks if not down.isdisjoint(claims[number].claim.outages)), None)
     if best is None:
         return ranks
     first = next(iter(ranks))
-    is_general = claims[first].resource is None and ranks[first].urgency < Urgency.ERROR_IS_OVER
-    is_vague = claims[best].claim.is_cause_unknown or claims[best].severity != "error"
-    return ranks if is_general and is_vague else {best: ranks[best]} | ranks
+    is_lasting = ranks[first].urgency < Urgency.ERROR_IS_OVER
+    is_vague = (claims[best].claim.is_cause_unknown and not claims[first].resource) or claims[best].severity != "error"
+    return ranks if is_lasting and is_vague else {best: ranks[best]} | ranks
 
 
 def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: Outage) -> Urgency:

@@ -34,14 +34,16 @@ def scorer():
 
 
 def explains_state(incident, report):
-    """Say whether the first finding is about a service that is down, or a lasting trouble of a node or the cluster."""
+    """Say whether the first finding is about a service that is down; where no cause is known, about what lasts."""
     down = {
         name for each in report.state.outages if each.trouble == "down" for name in primitives_in(incident, each.name)
     }
     if not down or not any(down.intersection(finding.claim.outages) for finding in report.findings):
         return not down or latest(incident) is None  # without a CIB, the files may hold no reason
     first = report.findings[0]
-    return bool(down.intersection(first.claim.outages)) or not (first.resource or first.claim.over_us)
+    errors = (each.claim for each in report.findings if each.severity == "error" and not each.claim.is_cause_unknown)
+    is_cause_known = any(down.intersection(claim.outages) for claim in errors)
+    return bool(down.intersection(first.claim.outages)) or not (is_cause_known or first.claim.over_us)
 
 
 def examined(name, options):
