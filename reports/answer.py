@@ -200,6 +200,8 @@ def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
         yield _stopped(incident, "plain", Phrase("Disabled"), state.disabled)
+    if state.stopped_as_configured:
+        yield _stopped(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
 
 
 def _stopped(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:

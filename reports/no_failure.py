@@ -11,6 +11,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import InputFile
+from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
@@ -183,6 +184,6 @@ def other_findings(found: Sequence[Finding]) -> Iterator[str]:
 
 def not_running(incident: Incident) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
-    stopped = stopped_everywhere(incident)
+    stopped = [name for name in stopped_everywhere(incident) if name not in stopped_as_configured(incident)]
     disabled = [name for name in stopped if history_of(incident).unwanted_now(name)]
     return [name for name in stopped if name not in disabled], disabled

@@ -15,7 +15,7 @@ from ha_report.diagnosis.outage_claims import with_outages
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.recurrences import recurrences
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.settled_claims import settled
+from ha_report.diagnosis.settled_claims import as_notice_if_harmless, settled
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.diagnosis.wording import findings_in_words
 from ha_report.incident.finding import Depth, Finding, Topic
@@ -85,12 +85,19 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     for merged, others in list(recurrences(incident, kept, rows)):
         claims[others[0].source] = kept[others[0].source] = merged
         drop(others)
+    _demote_harmless(incident, claims, kept)
     for edge in list(graph.causes(incident, kept)):
         edges.append(edge)
         kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
     ranks = _found_cause_first(incident, kept, ranks_of(incident, kept, rows))
     findings = findings_in_words(incident, claims, edges, list(ranks))
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
+
+
+def _demote_harmless(incident: Incident, claims: list[Finding], kept: dict[int, Finding]) -> None:
+    """Turn harmless claims into notices.  This comes late, since only errors compete for a failure."""
+    for number, finding in list(kept.items()):
+        claims[number] = kept[number] = as_notice_if_harmless(incident, finding)
 
 
 def _found_cause_first(incident: Incident, claims: graph.Claims, ranks: dict[int, Rank]) -> dict[int, Rank]:

@@ -120,6 +120,8 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: Outage) -
     claim, is_warning = finding.claim, finding.severity == "warning"
     if claim.depth >= Depth.QUOTATION:
         return Urgency.NONE
+    if claim.lacks_redundancy:
+        return Urgency.NODE_OR_QUORUM_IS_LOST
     is_node_down = finding.node is not None and is_node_up(incident, finding.node) is False
     lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and needs_quorum(incident)
     if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):

@@ -13,10 +13,17 @@ from ha_report.incident.operations.failures import failures, failures_of_resourc
 from ha_report.placement.intended_stops import present_state
 
 
+def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
+    """Return a claim as a notice if its trouble has interrupted nothing."""
+    if _is_repaired_probe(incident, finding):
+        return finding._replace(severity="notice", claim=finding.claim._replace(topic=Topic.OLD_RECORD))
+    if _is_noise(incident, finding):
+        return finding._replace(severity="notice", claim=finding.claim._replace(depth=Depth.ADVICE))
+    return finding
+
+
 def settled(incident: Incident, finding: Finding) -> Finding:
-    """Return a claim with its end if a vote, ticket or connection is back, and as a notice if it did no harm."""
-    if _is_repaired_probe(incident, finding) or _is_noise(incident, finding):
-        return finding._replace(severity="notice")
+    """Return a claim with its end if a vote, ticket or connection is back."""
     if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
         return finding
     own = (

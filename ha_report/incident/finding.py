@@ -54,6 +54,7 @@ class Claim(NamedTuple):
     tested: tuple[Tested, ...] = ()
     over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
     facts: tuple[str, ...] = ()  # the ids of those that it explains, and that its title tells
+    lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
 

@@ -86,7 +86,10 @@ CASES = {
             '<expression id="e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location>',
             [running("app", "net", pingd="1"), running("net", node="node02", pingd="0")],
         ),
-        [NOWHERE + "node02 lacks connectivity: net has set pingd to 0, so reach keeps app away."],
+        [
+            NOWHERE
+            + 'The constraint reach bans app from node02. The rule tests "pingd lt 1", and pingd is 0 on node02. node02 cannot reach the ping target 192.0.2.1.'
+        ],
     ),
     "a single node": (cib(count=1), [NOWHERE + "The cluster has no other node."]),
     "an instance that no node has room for": (

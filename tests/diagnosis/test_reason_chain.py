@@ -15,6 +15,8 @@ from tests.placement.cibs import (
     OFFLINE,
     ONLINE,
     cib,
+    history,
+    operation,
     primitive,
     settings,
     started,
@@ -150,3 +152,20 @@ def test_a_promoted_instance_alone_has_no_replica(report):
     )
     summary, _ = report("", status=status)
     assert "No replica to take over: db" in [part.whole for part in summary.safety]
+
+
+def test_bad_health_of_a_spare_is_told_although_nothing_is_down(report):
+    states = [state("node01", ONLINE, started("app")), state("node02", ONLINE, **RED)]
+    summary, _ = report(cib(states=states, node_health_strategy="migrate-on-red"))
+    assert summary.verdict.sentence.startswith("Bad health keeps resources off node02")
+
+
+@pytest.mark.parametrize(("task", "words"), [("promote", "No replica of app"), ("start", "No instance of app")])
+def test_negative_promotion_scores_are_named(report, task, words):
+    first = state(
+        "node01", ONLINE, history("app", operation("app", task)), **{"master-app": 9 if task == "promote" else -5}
+    )
+    states = [first, *everywhere(started("app"), **{"master-app": -5})[1:]]
+    summary, _ = report(cib(f'<clone id="apps">{settings({"promotable": "true"})}{APP}</clone>', states=states))
+    assert summary.verdict.sentence.startswith(words)
+    assert "promotion score is -5" in summary.verdict.sentence

@@ -21,5 +21,5 @@ def test_a_rule_that_bans_a_resource_is_named_before_a_node_that_is_offline(tmp_
     (tmp_path / "cib.xml").write_text(cib(constraints=RULE, states=[state("node01", OFFLINE)]))
     (tmp_path / "status.txt").write_text(STATUS)
     [finding] = [finding for finding in diagnosed(tmp_path) if finding.rule == "start-refused"]
-    assert finding.title == "app is not started: banned from node02 and node03, and node01 is offline"
-    assert finding.cause.startswith("The location rule only-in-a-zone tests the node attribute")
+    assert finding.title == "app is not started: zone is not set on node02 and node03, and node01 is offline"
+    assert finding.cause.startswith("The constraint only-in-a-zone bans app from node02 and node03. The rule tests")

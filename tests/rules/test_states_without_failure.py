@@ -76,9 +76,9 @@ def test_a_rule_on_a_ping_attribute_keeps_a_resource_down_when_no_node_reaches_t
     attributes = "\nNode Attributes:\n* Node red:\n    + pingd\t: 0\n* Node blue:\n    + pingd\t: {}\n"
     shown = status(resources=WEB.format("Stopped") + DB.format("Started red"))
     first = findings(tmp_path, crm=configuration, status=shown + attributes.format(0))[0]
-    assert first.title == "web is not started: no node can reach the ping target 192.0.2.1"
+    assert first.title == "web is not started: red and blue cannot reach the ping target 192.0.2.1"
     other = findings(tmp_path, status=shown + attributes.format(100))
-    assert not any("no node can reach" in finding.title for finding in other)
+    assert not any("is not started: red" in finding.title for finding in other)
 
 
 def test_standby_is_an_error_once_no_other_node_is_left(tmp_path):

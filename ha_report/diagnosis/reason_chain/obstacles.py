@@ -169,7 +169,7 @@ def is_stated(found: Obstacles) -> bool:
 
 def why_no_failover(found: Obstacles) -> list[Reason]:
     """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
-    return [
+    roots = [
         root
         for root in found.roots[:MOST_REASONS]
         if root.kind == "stopped-after-failure"
@@ -177,3 +177,4 @@ def why_no_failover(found: Obstacles) -> list[Reason]:
             is_after_failure(root) or is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
         )
     ]
+    return [link for root in roots if not is_by_design(root) for link in links_of(root) if link.kind != CHANGE]

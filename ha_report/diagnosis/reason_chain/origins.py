@@ -122,7 +122,7 @@ def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
             cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
-    elif problems := list(_daemon_reports(incident, "boothd", max(held, default=0))):
+    elif problems := list(daemon_reports(incident, "boothd", max(held, default=0))):
         yield problems[0]._replace(clause=problems[0].text)
     elif recorded.get("owner") in NO_OWNER:
         clause = Phrase("booth has granted the ticket {ticket} to no site", ticket=ticket)
@@ -132,7 +132,7 @@ def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
         yield Reason("ticket-owned", Phrase("booth has granted the ticket, and decides where it goes"), steps=steps)
 
 
-def _daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
+def daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
     """Yield the problems that a daemon reported since a time, the gravest first, and of those the latest."""
     own = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
     recent = (problem for problem in own if time_or_end(problem.events[-1]) >= since_us)
@@ -152,7 +152,7 @@ def missing_votes(incident: Incident) -> Iterator[Reason]:
         if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
     for facts in [each for each in stack_facts(incident) if each.quorate is False and each.device_votes == 0][-1:]:
-        (file, line), causes = facts.sources["device_votes"], tuple(_daemon_reports(incident, "corosync-qdevice", 0))
+        (file, line), causes = facts.sources["device_votes"], tuple(daemon_reports(incident, "corosync-qdevice", 0))
         check = (
             Phrase("Check on each node whether the device is connected, and if not, why:"),
             cluster_daemons.QDEVICE_STATUS,

@@ -43,6 +43,7 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     unmanaged_running,
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
+from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_nodes, unpromotable_replicas
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.constraints import Tie, constraints_on
 from ha_report.incident.event_lookups import events_of, quotes
@@ -100,6 +101,8 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
     yield from _as_configured(incident)
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)
+    yield from unpromotable_replicas(incident)
+    yield from unhealthy_nodes(incident)
     yield from left_out_resources(incident)
     explained = {finding.resource for finding in (*found, *disabled)}
     found += waiting(incident, [name for name in waiting_for if name not in explained])

@@ -43,7 +43,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
         cause=_why_in_standby(incident, node, by_failure=by_failure),
         node=node,
         time=utc(facts[0].time_us) if facts and facts[0].begin.earliest_us else None,
-        claim=Claim(facts=tuple(fact.id for fact in facts)),
+        claim=Claim(facts=tuple(fact.id for fact in facts if fact.begin.earliest_us)),
         evidence=(
             *quotes(incident, statement.sources if statement else ()),
             *line_of(incident, node, "tandby"),

@@ -6,11 +6,13 @@ Sources: corosync-qdevice(8), and the flags and votes of corosync-quorumtool(8).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
+from ha_report.diagnosis.reason_chain.origins import daemon_reports
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import stack_facts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import Source
 from ha_report.translation import Phrase
 
 
@@ -30,7 +32,7 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             "Possible causes: corosync-qdevice is not running, it cannot reach the qnetd server (port 5403), its"
             " certificate is rejected, or the server is not running."
         )
-        yield Finding(
+        finding = Finding(
             severity="warning",
             confidence=OPEN_CAUSE,
             title=Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
@@ -42,4 +44,15 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
                 cluster_daemons.QDEVICE_STATUS,
             ),
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
+            claim=Claim(lacks_redundancy=bool(facts.quorate)),
         )
+        yield _with_report(incident, finding)
+
+
+def _with_report(incident: Incident, finding: Finding) -> Finding:
+    """Return the finding with what corosync-qdevice reports, in place of the possible causes."""
+    report = next(daemon_reports(incident, "corosync-qdevice", 0), None)
+    if report is None or not (report.file and report.line):
+        return finding
+    cause = Part(Aspect.CAUSE, report.text + ".", quotes(incident, [Source(report.file, report.line)]))
+    return finding._replace(parts=(cause,), remedy=report.steps)

@@ -1,0 +1,64 @@
+"""Nodes and replicas that are up but could not take over: their health is bad, or their promotion score is negative."""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import watch_attributes
+from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
+from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
+from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
+from ha_report.incident.configuration_lookups import properties_of
+from ha_report.incident.finding import Claim, Finding
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import PROMOTED, base_name
+from ha_report.incident.phrases import listed
+from ha_report.placement.cib.values import INFINITY
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.reason import Reason
+from ha_report.translation import Phrase
+
+
+def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes whose health bans resources, unless the finding on an outage tells it."""
+    state = latest(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
+    if state is None:
+        return
+    from ha_report.placement.reasons.limits import bad_health  # noqa: PLC0415 - few clusters use node health
+
+    told = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
+    bans = (each for each in state.situation.moment.locations if each.id == "node-health")
+    nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
+    if names := sorted(name for name, node in nodes.items() if node.online and name not in told):
+        subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
+        yield _finding(incident, subject, [bad_health(nodes[name], "") for name in names])
+
+
+def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
+    """Yield the promoted resources of which each replica has a negative promotion score."""
+    for name in sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED}):
+        replicas = [answer for answer in latest_answers(incident, name) if answer.role == "Unpromoted"]
+        scores = [
+            each for answer in replicas for each in answer.reasons if each.kind == "no-promotion-score" and each.value
+        ]
+        if replicas and len(scores) == len(replicas):
+            finding = _finding(incident, Phrase("No replica of {resource} can take over", resource=name), scores)
+            steps = (
+                Phrase("Repair the replication, and the agent raises the scores. Check them:"),
+                watch_attributes(incident),
+            )
+            yield finding._replace(resource=name, remedy=steps)
+
+
+def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
+    state, chains = latest(incident), tuple(followed(incident, reason) for reason in reasons)
+    found = Obstacles(state.file if state else "", chains, is_after_failure=False)
+    title = Phrase("{subject}: {why}", subject=subject, why=root_clauses(chains)[0])
+    return Finding(
+        severity="warning",
+        confidence="likely",
+        title=title,
+        parts=found.parts(incident, title),
+        node=reasons[0].node,
+        evidence=found.proof(incident),
+        remedy=found.remedy(incident),
+        claim=Claim(lacks_redundancy=True),
+    )
