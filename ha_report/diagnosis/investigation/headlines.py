@@ -33,7 +33,7 @@ def fitted(title: str) -> str:
 
 def _shorter_forms(title: str) -> Iterator[str]:
     yield title
-    short = with_words(title, lambda word: _DEEP_PATH.sub(r"…\1", word))
+    short = with_words(title, lambda word: _DEEP_PATH.sub(r"…\1", word) if "/" in word else word)  # keeps a TimeWord
     yield short
     for form in (short, _without_preamble(short)):
         longest = max(words_in([form]), key=len, default="")
