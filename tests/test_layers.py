@@ -146,3 +146,44 @@ def test_no_module_has_more_than_400_lines():
 )
 def test_a_wrong_import_is_found(module, source):
     assert len(wrong_imports(module, source)) == 1
+
+
+TIME_FORMATS = {"clock", "date_and_clock", "TimeWord", "strftime", "isoformat"}
+WINDOW_SEARCHES = {"between", "any_between", "logged_by", "logged_about", "failures_between", "lines_between"}
+TAKE_A_SPAN = {"during", "logged_during", "episodes_during"}
+# Their subject is the times of the files themselves, for which there are no facts.
+ABOUT_TIMES = ("nodes/clocks.py", "setup/missing_logs.py")
+
+
+def own_history_in(source):
+    """Yield where a rule formats a time, searches by a window of its own, or words an impact itself."""
+    for name in imports_of(source):
+        if name.rpartition(".")[2] in TIME_FORMATS | WINDOW_SEARCHES or ".wording.times." in name:
+            yield name
+    for call in (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Call)):
+        function = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
+        is_widened = function in TAKE_A_SPAN and any(isinstance(node, ast.BinOp) for node in ast.walk(call))
+        is_impact = function == "Part" and "Aspect.IMPACT" in ast.unparse(call)
+        if is_widened or is_impact or function in TIME_FORMATS | WINDOW_SEARCHES:
+            yield ast.unparse(call)
+
+
+def test_rules_leave_times_and_impact_to_the_facts():
+    folder = ROOT / "ha_report/diagnosis/rules"
+    found = {path.relative_to(folder).as_posix(): [*own_history_in(path.read_text())] for path in folder.rglob("*.py")}
+    assert all(found.pop(name) for name in ABOUT_TIMES)
+    assert {name: places for name, places in found.items() if places} == {}
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "from ha_report.incident.phrases import clock as at",
+        "finding.time.strftime('%T')",
+        "event_lookups.between(events, first, last)",
+        "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",
+        "Part(Aspect.IMPACT, Phrase('It moved.'))",
+    ],
+)
+def test_a_rule_with_a_history_of_its_own_is_found(source):
+    assert len([*own_history_in(source)]) == 1

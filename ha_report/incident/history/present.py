@@ -1,7 +1,6 @@
 """What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
 
 from collections.abc import Sequence
-from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
@@ -17,7 +16,7 @@ from ha_report.incident.history.weak_services import flapping_services
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, FailCount, FailedOperation, base_name
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
-from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.operations.failure import Failure
@@ -166,20 +165,6 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
     is_last = bool(periods) and periods[-1].state == Membership.BOOTED
     is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
     return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
-
-
-def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:
-    """Return the fencing that ended the wait for a node after the failed one of `begin_us`, if none has failed since."""
-    failed, success = _failures_and_success(incident, node)
-    return success if begin_us in failed else None
-
-
-@per_incident
-def _failures_and_success(incident: Incident, node: str | None) -> tuple[set[int], Fencing | None]:
-    """Return when each failed fencing of a node began, and the first success after the last of them."""
-    own = [fencing for fencing in fencings(incident) if fencing.node == node]
-    successes = [*takewhile(lambda fencing: fencing.done, reversed(own))]
-    return {fencing.begin_us for fencing in own if not fencing.done}, successes[-1] if successes else None
 
 
 @per_incident
