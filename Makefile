@@ -70,7 +70,7 @@ $(TOOLS): pyproject.toml $(EMPTY)
 	@touch $(PROGRAM) $@
 
 demo: $(PROGRAM)
-	@$(BIN)/ha-report demo --force ha-report-demo
+	@$(BIN)/ha-report demo --sample outage --force ha-report-demo
 
 # Beside each other: mypy alone leaves a core idle.
 ifeq ($(MAKECMDGOALS),test)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
-from reports.summary_data import Proof, Verdict
+from reports.summary_data import Summary, Verdict
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
@@ -46,10 +46,22 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
 
 
-def parts_beside_proof(subject: Finding | Verdict, proof: Proof) -> list[LabelledParts]:
-    """Return the explanation without the quotations that the deciding line shows."""
-    shown = "".join(line.text for line in proof.deciding)
-    groups = labelled_parts(subject)
+def parts_below_state(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+    """Return the explanation without the impact that the state lines tell."""
+    told = {fact for line in summary.answer if line.kind == "bad" for fact in line.facts}
+    groups = []
+    for group in labelled_parts(subject):
+        is_impact = group.aspect is Aspect.IMPACT
+        parts = tuple(part for part in group.parts if not (is_impact and part.facts and told.issuperset(part.facts)))
+        if parts:
+            groups.append(group._replace(parts=parts))
+    return groups
+
+
+def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+    """Return the parts below the state lines, without the quotations that the deciding line shows."""
+    shown = "".join(line.text for line in summary.proof(subject.evidence).deciding)
+    groups = parts_below_state(subject, summary)
     return [group for group in groups if not all(part.words and part.words in shown for part in group.parts)]
 
 

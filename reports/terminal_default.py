@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
 from reports.excerpts import key_steps
-from reports.finding_parts import labelled_parts, short_title
+from reports.finding_parts import parts_below_state, short_title
 from reports.remedy_steps import RemedyStep, plan_of
 from reports.report_data import Report, StoryStep
 from reports.terminal_finding import answer, headline_lines, labelled_lines, place_of, quotation, steps, story_lines
@@ -65,7 +65,7 @@ def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
         yield _Selection(aspects, len(plan), facts)
     remedy = sum(step.kind != "verify" for step in plan)
     yield _Selection(aspects, remedy, 0)
-    yield _Selection(aspects - {Aspect.IMPACT}, remedy, 0)
+    yield _Selection(aspects - {Aspect.IMPACT, Aspect.MEANING}, remedy, 0)
     first_command = next((step.number for step in plan[:remedy] if step.commands), min(remedy, 1))
     for count in range(remedy, first_command - 1, -1):
         yield _Selection(_ESSENTIAL, count, 0)
@@ -83,17 +83,17 @@ def _healthy(report: Report, terminal: Terminal) -> list[str]:
 
 def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
-    groups = [group for group in labelled_parts(report.verdict) if group.aspect in aspects]
+    groups = [group for group in parts_below_state(report.verdict, report) if group.aspect in aspects]
     title = short_title(report.verdict.sentence)
     yield from labelled_lines(groups, terminal, "  ", title=title)
     proof = report.proof(report.verdict.evidence)
     if not proof.first or any(group.aspect is Aspect.SAID for group in groups):
         return
-    line = proof.first[0]
+    line = (proof.deciding or proof.first)[0]
     if any(line in part.proof[:1] for group in groups if group.aspect is Aspect.CHANGED for part in group.parts):
         return
     words = " … ".join(proof.marked) or line.text.strip()
-    if words in title or words.startswith("<"):
+    if words in title or not (proof.deciding or proof.marked):
         text = Phrase("See {place}", place=place_of(line))
     else:
         text = Phrase("{label}: {text}", label=place_of(line), text=quotation(words))

@@ -23,7 +23,9 @@ from ha_report.commands.main import main
 
 ROOT = Path(__file__).resolve().parent.parent
 PAGES = (*sorted(ROOT.glob("README*.md")), *sorted(ROOT.glob("docs/*.md")))
-EXAMPLE = re.compile(r"^```console\n\$ ha-report ([^\n]*ha_report/demo/[^\n]*)\n.*?^```", re.MULTILINE | re.DOTALL)
+EXAMPLE = re.compile(
+    r"^```console\n\$ ((?:\.venv/bin/)?ha-report) ([^\n]*ha_report/demo/[^\n]*)\n.*?^```", re.MULTILINE | re.DOTALL
+)
 
 
 def output_of(arguments: str) -> str:
@@ -43,7 +45,7 @@ def output_of(arguments: str) -> str:
 
 def current(text: str) -> str:
     """Return a page with the present output in each example."""
-    return EXAMPLE.sub(lambda found: f"```console\n$ ha-report {found[1]}\n{output_of(found[1])}```", text)
+    return EXAMPLE.sub(lambda found: f"```console\n$ {found[1]} {found[2]}\n{output_of(found[2])}```", text)
 
 
 if __name__ == "__main__":

@@ -44,7 +44,7 @@ SHOTS = (
 
 def page_in(language: str, folder: Path) -> str:
     """Return the address of the page of the sample incident in a language."""
-    with read_incident((str(demo.path("nic")),), None, lambda *_: None) as (incident, _):
+    with read_incident((str(demo.path("outage")),), None, lambda *_: None) as (incident, _):
         incident.sources = ["ha-report-demo"]
         return write_report(report_on(incident), folder / language, language=language).as_uri()
 

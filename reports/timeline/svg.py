@@ -201,9 +201,9 @@ def _data(name: str, value: object) -> str:
 
 
 def _hatching(box: Box, *, has_text: bool) -> str:
-    """Return the hatching of a bar; with a text, only its lower edge is hatched."""
-    height = _HATCHED_EDGE if has_text else box.height
-    return f'<rect x="{box.x}" width="{box.width}" y="{box.y + box.height - height}" height="{height}" fill="url(#hatch)"/>'
+    """Return the hatching of a bar; with a text, only a strip along its lower edge is hatched."""
+    y, height = (box.y + box.height - 1, _HATCHED_EDGE) if has_text else (box.y, box.height)
+    return f'<rect x="{box.x}" width="{box.width}" y="{y}" height="{height}" fill="url(#hatch)"/>'
 
 
 def _arrow(box: Box) -> str:

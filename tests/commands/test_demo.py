@@ -13,7 +13,8 @@ def test_a_sample_has_two_nodes_with_logs_and_a_snapshot(name):
     assert nodes == ["node01", "node02"]
     for node in nodes:
         held = {file.name for file in (demo.path(name) / node).iterdir()}
-        assert {"ha-log", "crm_mon.txt", "cib.xml", "ip_addr.txt", "date.txt", "versions.txt"} <= held
+        assert {"crm_mon.txt", "cib.xml", "ip_addr.txt"} <= held
+        assert held & {"ha-log", "journal.log"}
 
 
 def test_every_folder_is_a_sample():

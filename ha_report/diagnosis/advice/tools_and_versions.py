@@ -37,7 +37,7 @@ def shells(incident: Incident) -> tuple[Shell, ...]:
     found |= {"pcs" for snapshot in incident.snapshots if snapshot.format == _STATUS and snapshot.cluster.name}
     if is_1_0(incident):
         return ("crm",)  # pcs came with 1.1
-    if len(found) > 1:
+    if len(found) != 1:
         found = _shells_in_use(incident) or found
     return tuple(shell for _, shell in _PACKAGES if shell in found) or _shells_of_distribution(incident)
 
