@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.faults.start import inquiry_into, runs_el
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_paths import is_below
+from ha_report.translation import Phrase
 
 _DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
 _EXPLAIN_ALL_ELSE = ("no-agent", "unit-masked", "no-account")
@@ -38,7 +39,17 @@ def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
         return
     for fault in _distinct(filter(None, _unmet_needs(inquiry))):
         is_named = any(fault.thing in message.words for message in inquiry.messages)
-        yield fault._replace(bearing=Bearing.NAMED if is_named or fault.rc else Bearing.NEARBY)
+        yield fault._replace(bearing=Bearing.NAMED, title=_title(fault)) if is_named or fault.rc else fault
+
+
+def _title(fault: Fault) -> str:
+    """Return the clause for a finding's title; for other kinds, the service's own message is the better one."""
+    titles = {
+        "no-path": Phrase("{path} is missing", path=fault.thing),
+        "no-address": Phrase("it is set to listen on {address}, which this node does not have", address=fault.thing),
+        "kernel-setting": Phrase("{name} keeps it from listening", name=fault.thing),
+    }
+    return titles.get(fault.kind, fault.title)
 
 
 def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:

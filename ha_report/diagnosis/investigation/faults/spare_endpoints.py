@@ -154,7 +154,7 @@ def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault
     )
     row = sysctl_of(service.incident, service.inquiry.node, name)
     fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={good}")
-    return service.fault("other-setting", name, sentence, [row.source if row else None], *fix)
+    return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
 
 
 def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault | None:

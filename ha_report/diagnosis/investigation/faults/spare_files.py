@@ -53,7 +53,7 @@ def _beside_the_storage(service: SpareComparison, need: Need) -> Fault | None:
     words = {"path": path, "target": service.home.real_path(path), **service.nodes}
     sentence = Phrase("{path} leads to the shared {target} on {peer}, but not on {node}.", **words)
     step = Phrase("Create the same symbolic link on {node}.", **words)
-    return service.fault("no-path", path, sentence, [service.spare.source(path)], step)
+    return service.fault("other-mount", path, sentence, [service.spare.source(path)], step)
 
 
 def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
@@ -205,7 +205,7 @@ def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
     sentence = Phrase(
         "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes
     )
-    return service.fault("no-path", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False)
+    return service.fault("lost-at-boot", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False)
 
 
 def _unknown_to_loader(service: SpareComparison, need: Need) -> Fault | None:
