@@ -70,7 +70,7 @@ def beginnings(text):
 
 
 def audited(folder):
-    return CliRunner().invoke(main, ["audit", str(folder)], catch_exceptions=False).output
+    return CliRunner().invoke(main, ["audit", "--all", str(folder)], catch_exceptions=False).output
 
 
 @pytest.mark.parametrize("status", [STATUS, XML_STATUS], ids=["text", "xml"])

@@ -21,6 +21,7 @@ from ha_report.diagnosis.investigation.faults.parameters import changed_paramete
 from ha_report.diagnosis.investigation.faults.paths import path_faults
 from ha_report.diagnosis.investigation.faults.settings import old_values, setting_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
+from ha_report.diagnosis.investigation.faults.spare_answer import unmet_needs
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.statements import Origin, statements_of
@@ -96,6 +97,7 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
         lock_faults,
         variable_faults,
         stopped_processes,
+        unmet_needs,
         setting_faults,
         unusual_settings,
     )  # the deepest cause first

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import unit_name
 
 _OF_STORAGE = ("disk-error", "task-blocked", "drbd-suspended")
@@ -30,11 +29,7 @@ def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def unusual_settings(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the needs that the node does not meet and what differs about a unit there, also if no message points to it."""
-    if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
-        from ha_report.diagnosis.investigation.faults.spare import needs_behind_failure
-
-        yield from needs_behind_failure(inquiry)
+    """Yield what differs about a unit on its node, although no message points to it."""
     if unit_name(inquiry.trouble.agent):
         from ha_report.diagnosis.investigation.faults.units.unit_faults import unit_differences
 

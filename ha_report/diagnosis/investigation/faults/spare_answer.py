@@ -1,9 +1,19 @@
-"""What `why` says to be in the way of a start.  The tests of needs are loaded only for files that have needs."""
+"""The tests of needs for `why` and for findings.  Their modules are loaded only for files that have needs."""
 
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from collections.abc import Iterator
+
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_system import system_of
+
+
+def unmet_needs(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the needs that the node of a failure does not meet, also if no message points to them."""
+    if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
+        from ha_report.diagnosis.investigation.faults.spare import needs_behind_failure  # noqa: PLC0415
+
+        yield from needs_behind_failure(inquiry)
 
 
 def start_obstacles(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:

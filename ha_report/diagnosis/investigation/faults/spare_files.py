@@ -205,7 +205,9 @@ def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
     sentence = Phrase(
         "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes
     )
-    return service.fault("lost-at-boot", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False)
+    return service.fault(
+        "lost-at-boot", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False
+    )
 
 
 def _unknown_to_loader(service: SpareComparison, need: Need) -> Fault | None:
