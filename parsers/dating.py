@@ -9,6 +9,7 @@ from itertools import chain, pairwise
 
 from ha_report.incident.incident import Readings
 from ha_report.incident.model import Event
+from ha_report.incident.tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.bundle_file import BundleFile
@@ -21,7 +22,6 @@ from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_bes
 _LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
 _QUARTER_US = QUARTER_S * SECOND
 _FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
-_STEP_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
 
 @dataclass(eq=False)
@@ -197,7 +197,7 @@ class BundleDates:
         logs = (
             [event.time_us for event in dated.events if event.writer == node and event.time_us] for dated in self._logs
         )
-        return any(later < earlier - _STEP_BACK for times in logs for earlier, later in pairwise(times))
+        return any(later < earlier - CLOCK_STEPPED_BACK for times in logs for earlier, later in pairwise(times))
 
     def _last_time(self, node: str | None) -> int:
         lasts = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)

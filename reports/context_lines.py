@@ -20,11 +20,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from ha_report.incident.model import Event, Evidence
+from ha_report.incident.tolerances import ROUNDING
 from ha_report.times import instant
 from reports.report_data import ContextLine, LineContext
 
 MOST_OF_OTHER_NODE = 3  # lines of another node about one moment
-SAME_TIME_US = 1_000_000  # a line of another node this close is about the same moment
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
 MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
@@ -74,7 +74,7 @@ class ContextReader:
     def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
         """Yield what the other nodes logged at the time of the quoted line in `near`, each from its longest log."""
         for moment in (line.time_us for line in near if line.context.quoted):
-            covered = {line.node for line in near if abs(line.time_us - moment) <= SAME_TIME_US}
+            covered = {line.node for line in near if abs(line.time_us - moment) <= ROUNDING}
             for node, file in self._longest_logs().items():
                 numbers = sorted({line.line for line in closest(self._known_by_time(file), moment)})
                 if numbers and node not in covered:
@@ -167,9 +167,7 @@ def nearest(known: list[Event], line: int) -> Event:
 
 def closest(known: list[Event], moment: int) -> list[Event]:
     """Return the few known lines at about the time `moment`, the closest first."""
-    begin, end = (
-        bisect_left(known, moment + away, key=attrgetter("time_us")) for away in (-SAME_TIME_US, SAME_TIME_US + 1)
-    )
+    begin, end = (bisect_left(known, moment + away, key=attrgetter("time_us")) for away in (-ROUNDING, ROUNDING + 1))
     return sorted(known[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MOST_OF_OTHER_NODE]
 
 

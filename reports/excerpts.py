@@ -12,13 +12,12 @@ from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.model import Source
 from ha_report.incident.story.step import Step
+from ha_report.incident.tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
 from ha_report.times import microseconds, utc
 from reports.event_rows import copies_in, merged, severest
 from reports.event_table import EventRow, EventTable
 from reports.report_data import Excerpt, StoryStep
 
-NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
-LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure
 FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")
 MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
 MOST_KEY_EVENTS = 20
@@ -68,7 +67,11 @@ def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str
         return False
     if not failures:
         return True
-    return is_near(row.time, failures, NEAR if row.severity == "error" else LEAD_IN)
+    return is_near(
+        row.time,
+        failures,
+        timedelta(microseconds=EXCERPT_AROUND) if row.severity == "error" else timedelta(microseconds=EXCERPT_LEAD_IN),
+    )
 
 
 def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:
@@ -88,8 +91,8 @@ def all_near(times_us: list[int], failures: list[datetime]) -> bytearray:
     """Return for each of `times_us` whether it is near one of `failures`; both are sorted."""
     near, end = bytearray(len(times_us)), 0
     for failure in failures:
-        begin = bisect_left(times_us, microseconds(failure - NEAR), end)
-        end = bisect_left(times_us, microseconds(failure + NEAR), begin)
+        begin = bisect_left(times_us, microseconds(failure - timedelta(microseconds=EXCERPT_AROUND)), end)
+        end = bisect_left(times_us, microseconds(failure + timedelta(microseconds=EXCERPT_AROUND)), begin)
         near[begin:end] = b"\1" * (end - begin)
     return near
 
@@ -136,7 +139,7 @@ def important_steps(story: Sequence[StoryStep], most: int) -> set[int]:
 def _essential_steps(story: Sequence[StoryStep]) -> list[int]:
     """Return the numbers of the error with which the latest trouble began, of its last fencing, and of the last step."""
     errors = [(step.time, number) for number, step in enumerate(story) if step.severity == "error" and step.time]
-    troubles = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= NEAR)
+    troubles = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= timedelta(microseconds=EXCERPT_AROUND))
     onset = [run[0][1] for run in troubles[-1:]]
     later = range(onset[0] if onset else 0, len(story))
     fencings = [number for number in later if story[number].kind in FENCING_STEPS]
@@ -154,9 +157,11 @@ def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, in
         yield number, (is_minor, 0 if is_grave else 2 - is_near(step.time, errors))
 
 
-def is_near(time: datetime | None, failures: list[datetime], before: timedelta = NEAR) -> bool:
+def is_near(
+    time: datetime | None, failures: list[datetime], before: timedelta = timedelta(microseconds=EXCERPT_AROUND)
+) -> bool:
     """Return whether `time` is shortly `before` or after one of `failures`, which are sorted."""
     if time is None:
         return False
-    following = bisect(failures, time - NEAR)
+    following = bisect(failures, time - timedelta(microseconds=EXCERPT_AROUND))
     return following < len(failures) and failures[following] <= time + before

@@ -7,6 +7,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.model import Evidence, base_name
+from ha_report.incident.tolerances import LOG_REACHES_FAILURE
 from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
@@ -21,7 +22,6 @@ MOST_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
 MOST_CHANGES = 10
 MOST_AGENTS = 10
-NEAR_US = 60 * SECOND  # a log that ends this shortly before a failure covers it
 _ROUTINE = when_used(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
 _HOLDERS = ("group", "clone", "master", "bundle")
 _FACTS_OF_SET_UP = ("cluster-infrastructure", "cluster-name", "dc-version", "last-lrm-refresh")  # no settings
@@ -196,7 +196,7 @@ def _has_log(report: Report, finding: Finding) -> bool:
     """Return whether a log of a finding's node covers its time."""
     time_us = microseconds(finding.time) if finding.time else None
     return any(
-        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + NEAR_US
+        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + LOG_REACHES_FAILURE
         for entry in report.inputs
         if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
         if finding.node is None or entry.node in (finding.node, None)

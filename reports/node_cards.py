@@ -7,13 +7,11 @@ from typing import NamedTuple
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import FailCount, NodeState, ResourceState, base_name
+from ha_report.incident.tolerances import ONE_GATHERING
 from ha_report.numerals import natural
-from ha_report.times import SECOND
 from reports.summary_data import FailureGroup
 
 CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
-
-SAME_STATE_US = 60 * SECOND  # between the outputs of crm_mon in a bundle
 
 
 class NodeCard(NamedTuple):
@@ -69,7 +67,7 @@ def last_status_files(incident: Incident) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
     shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
     latest_us = max((snapshot.time_us or 0 for snapshot in shown), default=0)
-    return frozenset(snapshot.file for snapshot in shown if latest_us - (snapshot.time_us or 0) <= SAME_STATE_US)
+    return frozenset(snapshot.file for snapshot in shown if latest_us - (snapshot.time_us or 0) <= ONE_GATHERING)
 
 
 def resource_with_role(resource: ResourceState) -> str:

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, FailedOperation
+from ha_report.incident.tolerances import ROUNDING, USUAL_AGENT_RUN
 from ha_report.translation import Phrase
 from reports.event_rows import table_of
 from reports.event_table import EventRow, EventTable
@@ -13,8 +14,6 @@ from reports.summary_data import FailureGroup, Verdict
 
 UNKNOWN = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
 MOST_LINES = 4  # of evidence where no rule knows the cause
-AGENT_TIME = timedelta(seconds=10)  # an agent logs its errors during the operation, which seldom takes longer
-ROUNDING = timedelta(seconds=1)  # the time of a failure may come from a source without fractions
 RESULT = "operation-result"
 FAILED = {
     "start": "{resource} failed to start on {node}",
@@ -81,4 +80,8 @@ def is_error_before(failed: FailedOperation, row: EventRow) -> bool:
     """Return whether a row is an error about the same resource on the same node, shortly before the failure."""
     if row.severity != "error" or row.resource != failed.resource or row.node != failed.node:
         return False
-    return row.time is not None and failed.time is not None and -ROUNDING <= failed.time - row.time <= AGENT_TIME
+    return (
+        row.time is not None
+        and failed.time is not None
+        and -timedelta(microseconds=ROUNDING) <= failed.time - row.time <= timedelta(microseconds=USUAL_AGENT_RUN)
+    )

@@ -11,16 +11,15 @@ from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
-from ha_report.times import SECOND, instant, utc
+from ha_report.incident.tolerances import AROUND_INCIDENT, LONG_AGO
+from ha_report.times import instant, utc
 from ha_report.translation import Phrase
 from reports.finding_parts import reworded
 from reports.formatting import list_text
 from reports.no_failure import counted_failures, no_failure_verdict, snapshot_problems
 from reports.summary_data import ChapterTab, FailureGroup, Verdict
 
-LONG_AGO = timedelta(days=1)
 MOST_TABS = 6  # the errors of more incidents are among the other findings
-AROUND_US = 10 * SECOND  # shown before and after an incident
 
 
 def verdict_of(
@@ -56,7 +55,7 @@ def is_long_over(incident: Incident, finding: Finding) -> bool:
     """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
     if finding.severity != "notice" or finding.time is None or not is_node_up(incident, finding.node or ""):
         return False
-    return instant(incident.window_us[1] or 0) - finding.time > LONG_AGO
+    return instant(incident.window_us[1] or 0) - finding.time > timedelta(microseconds=LONG_AGO)
 
 
 def error_verdict(incident: Incident, finding: Finding) -> Verdict:
@@ -96,7 +95,7 @@ def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdi
 
 def tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
     """Return the tab of an incident; without a `chapter`, nobody knows when it was."""
-    begin, end = (chapter.begin_us - AROUND_US, chapter.end_us + AROUND_US) if chapter else (None, None)
+    begin, end = (chapter.begin_us - AROUND_INCIDENT, chapter.end_us + AROUND_INCIDENT) if chapter else (None, None)
     return ChapterTab(name_of(finding), finding.time, utc(begin), utc(end), verdict, others)
 
 

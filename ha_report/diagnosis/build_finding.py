@@ -32,12 +32,12 @@ from ha_report.incident.operations.failure_wording import NO_RESULT, failure_tit
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.tolerances import FAILURES_APART
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
 _MOST_EVIDENCE = 12
 _AGENT_LINES = 3  # quoted for each failure
-LONGEST_PAUSE_US = 3600_000_000  # after a longer pause, a failure is explained by itself
 
 
 def related_failures(
@@ -63,7 +63,7 @@ def related_failures(
 def _is_long_after(before: Failure, after: Failure) -> bool:
     if before.time_us is None or after.time_us is None:
         return False
-    return after.time_us - before.time_us > LONGEST_PAUSE_US
+    return after.time_us - before.time_us > FAILURES_APART
 
 
 def findings_on(

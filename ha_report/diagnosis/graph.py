@@ -25,14 +25,11 @@ from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.operations.failures import failures
+from ha_report.incident.tolerances import CLOCKS_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.knowledge.base import daemon_symptoms, links
 from ha_report.times import microseconds
 
 Claims = Mapping[int, Finding]
-
-_TOGETHER_S = 600  # between the reports of a cause and its consequence
-_CLOCKS_S = 60  # the consequence may have the earlier time
-_AT_ONCE_S = 2  # between lines of two nodes on the same moment
 
 
 class Relation(Enum):
@@ -112,7 +109,10 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False
-    return not (error.time and message.time) or -_CLOCKS_S <= _seconds_between(error, message) <= _TOGETHER_S
+    return (
+        not (error.time and message.time)
+        or -CONSEQUENCE_PRECEDES_S <= _seconds_between(error, message) <= CONSEQUENCE_FOLLOWS_S
+    )
 
 
 def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
@@ -136,7 +136,7 @@ def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
 def _foreshadows(incident: Incident, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
     is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
-    return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= _TOGETHER_S
+    return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 
 
 def _cause_of(incident: Incident, finding: Finding) -> str | None:
@@ -198,7 +198,7 @@ def _needed_things(finding: Finding) -> Iterator[str]:
 def _was_broken_then(cause: Finding, effect: Finding) -> bool:
     """A monitor can notice a fault some time after a service has."""
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
-    is_near = -_CLOCKS_S <= _seconds_between(cause, effect) <= _TOGETHER_S
+    is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     return cause.resource != effect.resource and is_near and not is_over
 
 
@@ -214,7 +214,7 @@ def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
 def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
     """An event needs a cause that is known to be no later; a state can have one from any time."""
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
-    is_in_time = is_state or _seconds_between(cause, effect) >= -_AT_ONCE_S
+    is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCKS_S
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
         return False
     return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
@@ -228,17 +228,21 @@ def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: F
 
 
 def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    return 0 <= _seconds_between(cause, effect) <= _CLOCKS_S and cause.node in affected_nodes(incident, effect)
+    return 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S and cause.node in affected_nodes(
+        incident, effect
+    )
 
 
 def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+    is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     return is_soon and tells_loss_of_node(incident, cause)
 
 
 def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:
     is_soon = (
-        cause.severity == "error" and cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+        cause.severity == "error"
+        and cause.node == effect.node
+        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     )
     return is_soon and any(failure.timed_out for failure in explained_failures(incident, [effect]))
 
@@ -248,7 +252,7 @@ def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect
     return (
         is_open
         and cause.node in affected_nodes(incident, effect)
-        and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     )
 
 

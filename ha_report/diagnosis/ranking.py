@@ -24,10 +24,10 @@ from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.failures import failures, failures_of_resource
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.story.chapters import chapters, is_outdated
+from ha_report.incident.tolerances import OLD_FINDING
 from ha_report.times import microseconds
 
 SEVERITIES = ("error", "warning", "notice")
-_LONG_BEFORE = timedelta(days=2)
 
 
 class Urgency(IntEnum):
@@ -183,7 +183,12 @@ def _failed_starts(incident: Incident) -> set[str]:
 
 def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
     """Say whether only a monitor failed, days before the last error, and no status shows its resource: lists keep old failures."""
-    if finding.resource is None or finding.time is None or latest is None or latest - finding.time < _LONG_BEFORE:
+    if (
+        finding.resource is None
+        or finding.time is None
+        or latest is None
+        or latest - finding.time < timedelta(microseconds=OLD_FINDING)
+    ):
         return False
     name = base_name(finding.resource)
     is_shown = name in _shown_resources(incident)

@@ -5,7 +5,7 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence
 from datetime import timedelta
 
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
-from ha_report.diagnosis.build_finding import LONGEST_PAUSE_US, cleanups
+from ha_report.diagnosis.build_finding import cleanups
 from ha_report.diagnosis.equal_failures import cause_of
 from ha_report.diagnosis.graph import Claims, Edge, Relation
 from ha_report.diagnosis.investigation.hypothesis import Basis
@@ -17,6 +17,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
+from ha_report.incident.tolerances import FAILURES_APART
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
@@ -58,7 +59,7 @@ def _stands_apart(finding: Finding, claims: Claims, same: Sequence[int], *, has_
     if finding.claim.topic is Topic.MESSAGE and not has_failures:
         return any(claims[number].node == finding.node for number in same)
     before = claims[same[-1]].time if same and has_failures else None
-    return bool(before and finding.time and finding.time - before <= timedelta(microseconds=LONGEST_PAUSE_US))
+    return bool(before and finding.time and finding.time - before <= timedelta(microseconds=FAILURES_APART))
 
 
 def _fault_of(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:

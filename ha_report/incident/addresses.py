@@ -22,13 +22,12 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, Source, base_name
 from ha_report.incident.nodes.node_network import bare_name, covers, ip_of, last_networks, network_of
 from ha_report.incident.operations.failure import Failure
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 
 _NAMED_SO = when_used(r"ipaddr|vip|(?:^|[_.-])ip(?:\d|[_.-]|$)", re.IGNORECASE)
 _LINK_DOWN = when_used(r"available, but device has status")
-_LATE = 20 * SECOND  # how long a monitor may take
 
 
 def is_address(failure: Failure) -> bool:
@@ -99,7 +98,7 @@ def other_stopped(incident: Incident, failure: Failure) -> Event | None:
     at = failure.time_us
     if at is None:
         return None
-    since = at - 2 * (failure.first.interval_ms or 0) * 1000 - _LATE
+    since = at - 2 * (failure.first.interval_ms or 0) * 1000 - DEFAULT_TIMEOUT
     stops = [
         event
         for event in between(events_of(incident, "operation-result"), since, at - 1)

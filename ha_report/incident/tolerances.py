@@ -1,4 +1,4 @@
-"""Every tolerance in time that the history, the diagnosis and the reports use, in microseconds, each with its reason."""
+"""Every tolerance in time, each with its reason: in microseconds, or in seconds if its name ends in _S."""
 
 from ha_report.times import SECOND
 
@@ -11,9 +11,12 @@ ZONE_STEP = 900 * SECOND  # time zones differ by multiples of this
 LOG_LINES_APART = 60 * SECOND  # daemons write their lines out of order by less than this
 PERIODIC_REPORT = 60 * SECOND  # the controller reports a high load, and a logger its dropped lines, twice a minute
 COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
+RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apart from their zones
 ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 WRONG_CLOCKS = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
 LAST_LINES = 60 * SECOND  # a node writes on for a while after its cluster has stopped, or its end has begun
+CLOCKS_DIFFER_S = 5.0  # with a larger difference, the events of two nodes are in the wrong order
+CLOCKS_FAR_APART_S = 60.0  # a larger difference is an error
 
 # Statuses
 
@@ -39,6 +42,7 @@ HANG_BEGINS = 300 * SECOND  # from the first error of a disk or a file server to
 HANG_REPORTED = 600 * SECOND  # the kernel reports a blocked process only after minutes
 DENIAL = 30 * SECOND  # between a denial by a security module and the failure that it causes
 LONGEST_UPGRADE = 3 * 3600 * SECOND  # of apt, which logs only when it began
+BEFORE_KERNEL_BANNER_S = 5  # a logger and the kernel write some lines before the kernel's version
 
 # Membership
 
@@ -86,6 +90,104 @@ UNIT_REPORTED = SECOND  # from the executor's look at a unit to the line with th
 FLAPPING = 600 * SECOND  # at most between two failures of a resource that flaps
 MONITOR_RUN = SECOND  # a monitor's interval counts from the end of the run before
 JOB_TO_MONITOR = 30 * SECOND  # at most from a job to the monitor that finds its victim, for the timing to mean anything
+
+# Outputs
+
+LOG_READ_BEFORE = 120 * SECOND  # a suggested command reads the log from this long before a failure
+LOG_READ_AFTER = 60 * SECOND  # and up to this long after it
+WHOLE_RUN_LOGGED = 600 * SECOND  # a log that begins less long before a failure may be an excerpt
+CHAPTERS_APART = 300 * SECOND  # after this time without a failure, the next one begins a new chapter
+OUTAGE_OF_FAILURE = 60 * SECOND  # between a failure and an outage that belongs to it
+EXCERPT_AROUND = 120 * SECOND  # most events that belong to a failure are this close to it
+EXCERPT_LEAD_IN = 2 * SECOND  # what is no error matters only from this long before a failure
+LOG_REACHES_FAILURE = 60 * SECOND  # a log that ends this shortly before a failure covers it
+STATUS_AFTER_INCIDENT = 30 * SECOND  # a snapshot this soon after the last event shows how the incident ended
+PROBLEMS_TOGETHER = 600 * SECOND  # problems this close belong together
+PLAN_REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done
+STANDBY_STOPS = 30 * SECOND  # a node that goes into standby stops its resources one after the other
+USUAL_AGENT_RUN = 10 * SECOND  # an agent logs its errors during the operation, which seldom takes longer
+LONG_AGO = 24 * 3600 * SECOND  # a finding this long before the end of the logs is history
+AROUND_INCIDENT = 10 * SECOND  # shown before and after an incident
+
+# Causes
+
+FAILURES_APART = 3600 * SECOND  # the same failure after a longer pause is a new one
+EXPIRES_SOON = 30 * 86400 * SECOND  # what expires within this time is worth a warning
+CONSEQUENCE_FOLLOWS_S = 600  # between the reports of a cause and its consequence
+CONSEQUENCE_PRECEDES_S = 60  # the consequence may have the earlier time
+CLOCKS_S = 2  # between lines of two nodes on the same moment
+ADDRESS_RESTARTED = 60 * SECOND  # from the loss of an address to the failed attempt to add it again
+SERVICE_WORKED = 5 * SECOND  # a service that ends sooner never got to work
+STOP_FOLLOWS_MONITOR = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
+LINK_REPORTED = 10 * SECOND  # between the reports of two nodes on a link
+CONSEQUENCE_REPORTED = 600 * SECOND  # between the reports of a cause and its consequences
+START_OR_STOP_NOTICED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
+LATEST_JOIN = 300 * SECOND  # a cluster that started is in a membership within this time
+DAEMON_REACTS = 30 * SECOND  # from a daemon's error to its line on the outcome
+PARALLEL_STARTS = 2 * SECOND  # starts that end this close together may have run side by side
+ONE_TRANSITION = 120 * SECOND  # a start that ends later is not of the same transition
+DISK_FILLS = 3600 * SECOND  # lines this long before a failure can show what filled a file system
+STORAGE_ERROR_NOTICED = 600 * SECOND  # how long a service may take to notice, if no line shows its start
+UNITS_STOP_TOGETHER = 2 * SECOND  # between the stops of two units of which one takes the other along
+UPGRADE_STOPS_UNIT = 120 * SECOND  # between the upgrade of a package and the stop of its unit
+UNIT_AFTERMATH = 60 * SECOND  # the journal this long after a failure can still explain it
+UNIT_EXITS_AT_ONCE = 5 * SECOND  # a unit that ends this soon after its start has not stayed up
+UNIT_WORKED = 10 * SECOND  # a unit that stayed up so long worked with its settings
+LASTING_TROUBLE = 60 * SECOND  # a trouble this long has a begin and an end that can be told apart
+EDGE_OF_TROUBLE = 10 * SECOND  # lines this close to either may show what began or ended it
+TIMEOUT_REACTION = 2 * SECOND  # the last lines of an operation that timed out can be the cluster's reaction
+PROGRAM_CLOCKS_S = 5  # between the clocks of programs, and for whole seconds
+OLD_FINDING = 48 * 3600 * SECOND  # a failure this long before the latest one is another incident
+JUST_BEFORE_TROUBLE = 30 * SECOND  # no line shows until when a daemon, a device or a node was well
+DECISION_AFTER_FENCING = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
+
+# Changes
+
+CHANGE_REJECTED = 10 * SECOND  # from a change of the configuration to a daemon's complaint
+RECENT_COMMAND = 600 * SECOND  # a command this close to a trouble may have to do with it
+RECENT_CHANGE = 86400 * SECOND  # the same for any other change
+INPUT_BEHIND_DIFF = 60 * SECOND  # a scheduler input can lack a change that was logged this long before it
+COMMAND_CHANGES_CIB = 3 * SECOND  # from a command to the change that it makes
+NAMED_COMMAND_CHANGES_CIB = 15 * SECOND  # the same, if the command names what changed
+LONGEST_COMMAND = 600 * SECOND  # a later change is not the work of a command
+FILE_INSTALLED = 5 * SECOND  # from writing a file to its rename and its mode
+ZONES_APART = 26 * 3600 * SECOND  # the most that two zones differ
+ONE_UPGRADE = 60 * SECOND  # between the packages of one upgrade
+
+# Operations
+
+STOP_AFTER_DEMOTE = 60 * SECOND  # a stop that fails this soon after a failed demote fails because of it
+START_SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
+DEFAULT_TIMEOUT = 20 * SECOND  # Pacemaker's default timeout of an operation
+FAILURES_TOGETHER = 60 * SECOND  # between the failures of several agents that have one cause
+UNKNOWN_TIMEOUT = 1200 * SECOND  # how long an operation may have run, if no record has its duration
+LOG_LAG = 5 * SECOND  # between syslog and detail log, or between the lines of two daemons
+SNAPSHOT_LAG = 120 * SECOND  # a snapshot has the start of an operation, in whole seconds; the log its end
+OUTPUT_BEFORE_RESULT = 3 * SECOND  # an agent that fails writes its error this shortly before the result
+OUTPUT_AFTER_RESULT = 2 * SECOND  # and the executor may log it only afterwards
+OUTPUT_BEFORE_TIMEOUT = 30 * SECOND  # how long before the end of an operation its lines are searched for
+PROBE_AND_DECISION = 60 * SECOND  # between a probe and the scheduler's lines on its reason or result
+ONE_AGENT_RUN = 60 * SECOND  # microseconds between two lines of one run
+FAILURE_HANDLED = 60 * SECOND  # by then the cluster has reacted to a failure
+ONE_SCHEDULER_RUN = 5 * SECOND  # within which the scheduler logs a failure and what it plans
+USUAL_TIMEOUT = 60 * SECOND  # of an operation that timed out, if no file has its timeout
+LONGEST_MONITOR_INTERVAL = 120 * SECOND  # at most this much of an interval is searched for the cause
+TROUBLE_ONSET = 120 * SECOND  # trouble can show in a log this long before an operation fails
+HEALTHY_BEFORE = 600 * SECOND  # from this long before a trouble up to its onset, a log shows what is usual
+STALE_FAILURE = 600 * SECOND  # a more recent failure is part of the incident
+STATUSES_OF_ALL_NODES = 120 * SECOND  # in which a collector runs crm_mon on all nodes
+
+# Reading logs
+
+VIEWER_LAG_S = 10  # between a line and its arrival at the viewer
+AROUND_WINDOW = 3600 * SECOND  # related lines may stand before and after the window that was asked for
+HOSTS_OUT_OF_ORDER = 300 * SECOND  # lines of several hosts or threads are out of order by as much
+IDLE_LOG = 20 * 60 * SECOND  # around a change of the clock; an idle Pacemaker writes every 15 minutes
+LONG_SILENCE = 3600 * SECOND  # a log without a line for this long has a gap
+UNIQUE_EVENT_SKEW_S = 120  # between the clocks of nodes, for an event that happens only once
+REPEATED_EVENT_SKEW_S = 3  # for any other: two starts of a cluster look the same
+LONGEST_LOG_WITHOUT_YEARS = 300 * 86_400 * SECOND  # a longer one may meet the same days of another year
+CLOCK_STEPPED_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
 # Words
 

@@ -15,12 +15,12 @@ from ha_report.incident.operations.failures import lines_of_agent
 from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.phrases import clock
 from ha_report.incident.service_names import service_names
+from ha_report.incident.tolerances import JUST_BEFORE_TROUBLE
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
-from ha_report.times import SECOND, microseconds
+from ha_report.times import microseconds
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
 _SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
-_JUST_BEFORE = 30 * SECOND  # no line shows until when a daemon, a device or a node was well
 
 
 @per_incident
@@ -110,7 +110,7 @@ def of_reports(
         None,
         first.writer,
         first.time_us,
-        None if first.time_us is None else Period(first.time_us - _JUST_BEFORE, first.time_us),
+        None if first.time_us is None else Period(first.time_us - JUST_BEFORE_TROUBLE, first.time_us),
         agent,
         frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
         reports=lines,

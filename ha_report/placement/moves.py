@@ -11,6 +11,7 @@ from ha_report.incident.facts.model import Kind
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
+from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, began
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
@@ -19,8 +20,6 @@ from ha_report.placement.reasons.reason import NodeVerdict, Reason, Situation
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_NEAR = 5 * SECOND  # between the scheduler's input and the log lines about its decision
-_SOON = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
 _ENDS = (Kind.ABSENT, Kind.FENCED, Kind.STANDBY)  # after which a node runs nothing
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
@@ -44,13 +43,15 @@ def moves(incident: Incident, name: str) -> list[Move]:
     inputs = [time_us for time_us, _ in scheduler_inputs(incident)]
     if planned:
         times = [event.time_us or 0 for event in planned]
-        inputs = [input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= _NEAR for time_us in times)]
+        inputs = [
+            input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
+        ]
     found = [move for time_us in inputs[-_MOST:] for move in _decided(incident, name, time_us)]
     found += [
         move
         for event in planned
         if (move := _from_log(incident, name, event))
-        and not any(abs(move.time_us - known.time_us) <= _NEAR for known in found)
+        and not any(abs(move.time_us - known.time_us) <= INPUT_SAVED for known in found)
     ]
     found += _unplanned(incident, name, found)
     return sorted(found, key=lambda move: move.time_us)
@@ -63,9 +64,10 @@ def _unplanned(incident: Incident, name: str, decided: Sequence[Move]) -> list[M
     for before, after in moves_of_history(incident, first):
         end_us = before.end_us or before.begin_us
         if not any(
-            move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + _NEAR for move in decided
+            move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + INPUT_SAVED
+            for move in decided
         ):
-            cause = _cause(incident, {name, first}, before.node, end_us + _NEAR)
+            cause = _cause(incident, {name, first}, before.node, end_us + INPUT_SAVED)
             reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
             source = (cause and cause.sources[0]) or after.source
             found.append(
@@ -157,7 +159,7 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
     found = [
         fact
         for fact in of_node(incident, node or "", Kind.FAILED, *_ENDS)
-        if fact.time_us is not None and 0 <= time_us - fact.time_us <= _SOON
+        if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _ENDS or fact.resource in names)
     ]
     return began(incident, found[-1:], None) if found else None

@@ -5,6 +5,7 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from typing import NamedTuple
 
 from ha_report.incident.model import Event
+from ha_report.incident.tolerances import REPEATED_EVENT_SKEW_S, UNIQUE_EVENT_SKEW_S
 from ha_report.times import SECOND
 from parsers.logs.clock import zone_difference_s
 
@@ -12,8 +13,6 @@ _SHARED_KINDS = frozenset(
     {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}
 )
 _MOST_REPEATS = 8  # of an event in the log of a node; one that is more frequent meets any time
-_SKEW_S = 120  # between the clocks of nodes, for an event that happens only once
-_LAG_S = 3  # for any other: two starts of a cluster look the same, and may be a multiple of 15 minutes apart
 _FEWEST = 4  # events that can recur have to agree
 _MOST_NODES = 64  # corosync supports half as many; logs of more hosts are not compared
 
@@ -59,7 +58,9 @@ def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
     for event in events:
         if event.kind in _SHARED_KINDS and event.writer and event.time_us is not None:
             known = times[event.writer][_what_happened(event)]
-            if len(known) <= _MOST_REPEATS and not (known and abs(event.time_us - known[-1]) <= _LAG_S * SECOND):
+            if len(known) <= _MOST_REPEATS and not (
+                known and abs(event.time_us - known[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
+            ):
                 known.append(event.time_us)
     return times
 
@@ -83,10 +84,12 @@ def _difference(own: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) ->
         if max(len(own[key]), len(peer[key])) > _MOST_REPEATS:
             continue
         steps = [theirs - ours for ours in own[key] for theirs in peer[key]]
-        if any(abs(step_us) <= _SKEW_S * SECOND for step_us in steps):
+        if any(abs(step_us) <= UNIQUE_EVENT_SKEW_S * SECOND for step_us in steps):
             return 0, 1
         is_unique = key[0] and len(steps) == 1
-        differences = {zone_difference_s(step_us, _SKEW_S if is_unique else _LAG_S) for step_us in steps}
+        differences = {
+            zone_difference_s(step_us, UNIQUE_EVENT_SKEW_S if is_unique else REPEATED_EVENT_SKEW_S) for step_us in steps
+        }
         votes.update(filter(None, differences))
         unique.update(filter(None, differences) if is_unique else ())
     (best, count), (_, second) = [*votes.most_common(2), (0, 0), (0, 0)][:2]

@@ -9,13 +9,12 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import DAMAGE, opened
+from ha_report.incident.tolerances import IDLE_LOG, LOG_LINES_APART
 from ha_report.times import SECOND, instant, named_zone
 from parsers.logs.clock import Moment, timed_lines
 from parsers.text.plain_text import plain
 
 HOUR = 3600 * SECOND
-_LATE = 60 * SECOND  # daemons write their lines out of order by less than this
-_SILENCE = 20 * 60 * SECOND  # around a change; an idle Pacemaker writes every 15 minutes
 _MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # in or after which the zones below change
 # One zone for each of the common rules and offsets.
 _ZONES = (
@@ -35,9 +34,9 @@ def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], 
         later_us = repeated_after(time_us)
         if not later_us or abs(time_us - latest) > later_us:
             latest, is_second = time_us, False
-        elif time_us < latest - _LATE:
+        elif time_us < latest - LOG_LINES_APART:
             latest, is_second = time_us, True
-        elif is_second and time_us > latest + later_us - _LATE:  # of the first pass, and written late
+        elif is_second and time_us > latest + later_us - LOG_LINES_APART:  # of the first pass, and written late
             yield time_us
             continue
         latest = max(latest, time_us)
@@ -105,10 +104,10 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
 
 def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
     """Yield the neighbours among naive times between which the clocks may have changed."""
-    if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - _SILENCE:
+    if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - IDLE_LOG:
         return
     for before_us, after_us in pairwise(times_us):
         if before_us != after_us and before_us // HOUR % 24 in _HOURS:
             step_us = after_us - before_us
-            if 0 <= step_us - HOUR <= _SILENCE or 0 <= step_us + HOUR <= _SILENCE:
+            if 0 <= step_us - HOUR <= IDLE_LOG or 0 <= step_us + HOUR <= IDLE_LOG:
                 yield before_us, after_us

@@ -14,12 +14,11 @@ from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Readings
 from ha_report.incident.model import Event
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ONE_GATHERING
 
 # Commands that print messages of the incident, often without a time.
 _WITH_MESSAGES = when_used(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
 _MARK = "gathering-began"
-_AFTER_MARK = 60 * SECOND
 # What a pacemakerd logs beside a running one, and where corosync is stopped.
 _NOT_STARTED = when_used(r"is already active|cmap connection setup failed|Cluster Configuration Database")
 
@@ -56,4 +55,4 @@ def drop_run_of_crm_report(readings: Readings) -> None:
 def _follows(marks_us: list[int], event: Event) -> bool:
     if event.program != "pacemakerd" or event.time_us is None or not _NOT_STARTED.search(event.text):
         return False
-    return bisect_left(marks_us, event.time_us - _AFTER_MARK) < bisect_right(marks_us, event.time_us)
+    return bisect_left(marks_us, event.time_us - ONE_GATHERING) < bisect_right(marks_us, event.time_us)

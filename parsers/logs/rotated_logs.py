@@ -10,15 +10,14 @@ from typing import NamedTuple
 
 from ha_report.files.rotation import unrotated
 from ha_report.incident.model import Event, Source
+from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGEST_LOG_WITHOUT_YEARS, ZONES
 from ha_report.times import SECOND, instant, microseconds
 from parsers.logs.clock import Moment, timed_lines
-from parsers.logs.window import FARTHEST_ZONE, SLACK, ReadWindow
+from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import plain
 
 OUTSIDE_WINDOW = "outside the time that was asked for"
-_LATE = 60 * SECOND  # daemons write their lines out of order by less than this
 _YEAR = 366 * 86_400 * SECOND
-_LONGEST = 300 * 86_400 * SECOND  # of a log without years; a longer one may meet the same days of another year
 
 
 class LogHead(NamedTuple):
@@ -59,7 +58,7 @@ def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:
 
 def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us: int) -> Iterator[Source]:
     """Remove from `newer` what `older` has between these times, and yield its lines."""
-    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - _LATE, reversed(older))
+    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LOG_LINES_APART, reversed(older))
     shared, kept = Counter(map(_content, tail)), []
     for event in newer:
         if event.time_us and event.time_us <= end_us and shared[_content(event)] > 0:
@@ -108,7 +107,7 @@ def first_time(text: str) -> Moment | None:
 
 def _may_overlap(first: Moment, last: Moment, window: ReadWindow, latest_us: int) -> bool:
     """Return whether lines from `first` to `last` may lie in the window; without a year, in any year."""
-    slack = SLACK if first.absolute else SLACK + FARTHEST_ZONE
+    slack = AROUND_WINDOW if first.absolute else AROUND_WINDOW + ZONES
     begin, end = first.time_us - slack, last.time_us + slack
     if first.dated:
         return (window.end_us is None or begin <= window.end_us) and (window.begin_us is None or window.begin_us <= end)
@@ -116,7 +115,7 @@ def _may_overlap(first: Moment, last: Moment, window: ReadWindow, latest_us: int
         return True
     log_length = (last.time_us - first.time_us) % _YEAR + 2 * slack
     window_length = (window.end_us or latest_us) - window.begin_us
-    if log_length > _LONGEST or not 0 <= window_length <= _LONGEST:
+    if log_length > LONGEST_LOG_WITHOUT_YEARS or not 0 <= window_length <= LONGEST_LOG_WITHOUT_YEARS:
         return True
     window_begin = _in_base_year(window.begin_us)
     return (window_begin - begin) % _YEAR <= log_length or (begin - window_begin) % _YEAR <= window_length

@@ -7,7 +7,7 @@ from itertools import accumulate, islice
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import LONG_SILENCE
 from parsers.logs.clock import FileClock, Moment
 from parsers.logs.headers import LineReader
 from parsers.text.plain_text import plain
@@ -17,7 +17,6 @@ _LONGEST_READ = 1 << 21  # and at most: a line may be that long, or many may hav
 _MOST_TRIED = 16  # lines with a time of day; a service's log may have it in an unknown format on all of them
 _CLOCK = when_used(rb":\d\d:\d\d")
 # Microseconds.  The scheduler alone writes every quarter of an hour (cluster-recheck-interval).
-LONG_SILENCE = 3600 * SECOND
 _TAIL = 1 << 15  # bytes in which the last time is searched
 _NEAR = 1 << 11  # bytes; between lines that are nearer to each other nothing is probed
 _MOST_PROBES = 1 << 15  # of one file: a log of many years is silent for long in many places

@@ -8,12 +8,13 @@ and closely again where much time passed within a block.
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from ha_report.incident.tolerances import LONG_SILENCE
 from parsers.logs.clock import Moment
 from parsers.logs.headers import LineReader
 from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.statements import DAEMONS
-from parsers.logs.time_probes import LONG_SILENCE, Probe, Prober
+from parsers.logs.time_probes import Probe, Prober
 from parsers.text.plain_text import plain
 
 PROBED_SIZE = 2 << 20  # bytes from which on a plain log is probed

@@ -11,17 +11,15 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, ZONES
 from ha_report.times import SECOND, instant
 from parsers.logs.clock import Moment, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
 from parsers.logs.time_probes import PlaceSearch, Prober
 
 MIN_SIZE = 64 << 20  # bytes of a log; a smaller one is read as a whole, which nobody notices
-SLACK = 3600 * SECOND  # related lines may stand before and after the window; clocks differ, lines are late
-FARTHEST_ZONE = 15 * 3600 * SECOND  # no zone is farther from UTC
 _PROBES = 256
 _NEAR = 1 << 14  # bytes; precision of a border
-_DISORDER = 300 * SECOND  # lines of several hosts or threads are out of order by as much
 _READ_SIZE = 1 << 20  # bytes in which lines are counted at a time
 
 
@@ -98,13 +96,15 @@ def _count_newlines(path: Path, begin: int, end: int) -> int:
 
 def _in_order(times: list[int]) -> bool:
     """Return whether there are enough times, and they only grow."""
-    return len(times) > _PROBES // 4 and all(later >= earlier - _DISORDER for earlier, later in pairwise(times))
+    return len(times) > _PROBES // 4 and all(
+        later >= earlier - HOSTS_OUT_OF_ORDER for earlier, later in pairwise(times)
+    )
 
 
 def _widened(window: ReadWindow, moment: Moment) -> tuple[int | None, int | None]:
     """Return the window with some slack, in the time that the lines of the log show; `moment` is of one of them."""
     zone_known = moment.absolute or window.zone is not None
-    slack = SLACK if zone_known else SLACK + FARTHEST_ZONE
+    slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + ZONES
     begin_us, end_us = window.begin_us, window.end_us
     if not moment.absolute and window.zone is not None:
         begin_us, end_us = _wall_clock_us(begin_us, window.zone), _wall_clock_us(end_us, window.zone)

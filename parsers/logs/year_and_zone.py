@@ -14,11 +14,11 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.incident.model import TIMED_OUT, Event, OperationRecord
+from ha_report.incident.tolerances import LONG_SILENCE
 from ha_report.times import SECOND
 from parsers.logs.clock import QUARTER_S, CachedZone, Moment, add_years, fixed_zone, in_nearest_year, zone_difference_s
 from parsers.logs.clock_changes import moments_of_lines, with_second_passes
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.time_probes import LONG_SILENCE
 
 _QUARTER_US = QUARTER_S * SECOND
 _LAG = 150  # seconds between a failure and the line that gives its time

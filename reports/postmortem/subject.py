@@ -11,8 +11,7 @@ from ha_report.incident.facts.listing import during, fact_with_id, facts_of, of_
 from ha_report.incident.facts.model import Fact, Kind, order_of
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.story.chapters import QUIET
-from ha_report.incident.tolerances import BRIEF_OUTAGE, NEW_MEMBERSHIP
+from ha_report.incident.tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMBERSHIP
 from ha_report.times import microseconds
 from reports.report_data import Report
 
@@ -101,7 +100,9 @@ def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
     for place, fact in enumerate(facts):
         if fact.time_us is not None and fact.kind in _TROUBLES:
             first = (
-                place if end_us and (fact.span[0] if fact.kind in OUTAGES else fact.time_us) - end_us > QUIET else first
+                place
+                if end_us and (fact.span[0] if fact.kind in OUTAGES else fact.time_us) - end_us > CHAPTERS_APART
+                else first
             )
             end_us = max(end_us, fact.span[1])
     return facts[first:]

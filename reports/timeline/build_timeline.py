@@ -18,6 +18,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.phrases import listed
+from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
 from reports.event_rows import table_of
@@ -42,8 +43,6 @@ UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is no
 MOST_BARS = 3_000
 MOST_MARKS = 1_500
 FINEST = 20_000  # parts of the whole time: what is closer than one part looks the same at most zoom levels
-AFTERWARDS = timedelta(seconds=30)  # a snapshot this soon after the last event shows how the incident ended
-NEAR = timedelta(minutes=10)  # problems this close belong together
 FEW = 12  # bars and marks that need no focus
 LONGEST_FOCUS = 0.6  # of the whole time
 
@@ -103,7 +102,7 @@ def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
     if begin is None or end is None:
         return begin, end
     later += [instant(entry.last_time_us) for entry in incident.inputs if entry.last_time_us is not None]
-    soon = end + max((end - begin) / 4, AFTERWARDS)
+    soon = end + max((end - begin) / 4, timedelta(microseconds=STATUS_AFTER_INCIDENT))
     return begin, max([end, *(time for time in later if time <= soon)])
 
 
@@ -223,9 +222,9 @@ def _focus(
         return None
     first = last = about
     for time in reversed([time for time in known if time < about]):
-        first = time if first - time <= NEAR else first
+        first = time if first - time <= timedelta(microseconds=PROBLEMS_TOGETHER) else first
     for time in [time for time in known if time > about]:
-        last = time if time - last <= NEAR else last
+        last = time if time - last <= timedelta(microseconds=PROBLEMS_TOGETHER) else last
     # The state lines name the outages that last, so their beginnings are in view, too.
     lasting = [
         bar.begin for lane in lanes for bar in lane.bars if bar.state == "down" and begin < bar.begin < end <= bar.end

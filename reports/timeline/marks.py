@@ -19,8 +19,9 @@ from ha_report.incident.history.stays import Stay, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
+from ha_report.incident.tolerances import PLAN_REPEATED
 from ha_report.incident.wording.statements import Statement, began, ended
-from ha_report.times import SECOND, instant, microseconds, utc
+from ha_report.times import instant, microseconds, utc
 from reports.formatting import operation_text, result_text
 from reports.report_data import Mark
 
@@ -42,7 +43,6 @@ GRAVITY = {
 _ROLE = when_used(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
 )  # "Started node01 -> node02" in Pacemaker 1.0
-_REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done
 
 
 def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
@@ -218,7 +218,9 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
         name, plan = base_name(event.resource), (event.operation, event.value)
         before, time_us = last.get(name, (None, 0))
         last[name] = plan, event.time_us
-        if event.time_us <= first.get(name, event.time_us) or (before == plan and event.time_us - time_us < _REPEATED):
+        if event.time_us <= first.get(name, event.time_us) or (
+            before == plan and event.time_us - time_us < PLAN_REPEATED
+        ):
             continue
         if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):
             continue  # it makes sure that nothing is left on a node that was lost

@@ -10,13 +10,13 @@ from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
-from ha_report.times import SECOND, instant
+from ha_report.incident.tolerances import LOSS_REPORTED
+from ha_report.times import instant
 from reports.report_data import Bar
 
 Lines = Mapping[Source | None, Evidence]
 
 _DRAWN_AS = {Membership.LEFT: Membership.SHUT_DOWN, Membership.PENDING: Membership.STARTING}
-_NEAR = 60 * SECOND  # clocks of nodes differ, and some logs have no fractions of a second
 _ACTIVITY = ("operation-result", "action-requested", "node-state")  # what others write about an active node
 _MEMBER = ("member", "active", "up")
 
@@ -67,7 +67,7 @@ def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
 
 def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
     """Return whether other nodes report on what a node did within a time, and none of its logs does."""
-    reports = between(events_of(incident, *_ACTIVITY), begin + _NEAR, end - _NEAR)
+    reports = between(events_of(incident, *_ACTIVITY), begin + LOSS_REPORTED, end - LOSS_REPORTED)
     return any(
         event.node == node
         and event.writer not in (node, None)
@@ -80,9 +80,9 @@ def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
 def _restarted(incident: Incident, node: str, begin: int, end: int) -> bool:
     """Return whether the cluster of a node starts at the end of a time, though no line reports that it stopped before."""
     started = [event for event in _near(events_of(incident, "stack-started"), end) if event.writer == node]
-    stopped = between(events_of(incident, "stack-stopping", "stack-stopped"), begin - _NEAR, end)
+    stopped = between(events_of(incident, "stack-stopping", "stack-stopped"), begin - LOSS_REPORTED, end)
     return bool(started) and not any(event.writer == node for event in stopped)
 
 
 def _near(events: list[Event], time_us: int) -> list[Event]:
-    return between(events, time_us - _NEAR, time_us + _NEAR)
+    return between(events, time_us - LOSS_REPORTED, time_us + LOSS_REPORTED)

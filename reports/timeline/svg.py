@@ -14,6 +14,7 @@ from typing import NamedTuple
 from markupsafe import Markup, escape
 
 from ha_report.incident.model import Evidence
+from ha_report.incident.tolerances import STANDBY_STOPS
 from reports.formatting import clock_text
 from reports.report_data import Bar, Lane, Mark
 from reports.timeline.affected import with_members
@@ -39,7 +40,6 @@ _WITHOUT_TEXT = ("silent", "busy")
 _BETWEEN_LISTS = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTING = ("how",)  # words of a mark that choose its sentence and do not appear in it
 _LEFT = frozenset({"lost", "fenced", "cut-off", "standby"})  # states in which a node stops running its resources
-_SOON = timedelta(seconds=30)  # a node that goes into standby stops its resources one after the other
 
 
 class Connection(NamedTuple):
@@ -81,7 +81,11 @@ def _departures(node: Lane) -> Iterator[datetime]:
 
 def _stopped(lane: Lane, node: str, time: datetime) -> bool:
     """Return whether what a lane shows ran on `node` until shortly after `time`, and not until the end."""
-    ran = [bar for bar in lane.bars if bar.node == node and bar.begin < time <= bar.end <= time + _SOON]
+    ran = [
+        bar
+        for bar in lane.bars
+        if bar.node == node and bar.begin < time <= bar.end <= time + timedelta(microseconds=STANDBY_STOPS)
+    ]
     return any(after.begin >= bar.end for bar in ran for after in lane.bars if after is not bar)
 
 

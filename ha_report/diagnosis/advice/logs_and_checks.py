@@ -16,11 +16,10 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type, param
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.phrases import clock
-from ha_report.times import SECOND, instant
+from ha_report.incident.tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
+from ha_report.times import instant
 from ha_report.translation import Phrase
 
-_BEFORE = 120 * SECOND
-_AFTER = 60 * SECOND
 _LIKE_FENCING = when_used(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
 _OF_KERNEL = when_used(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
@@ -36,7 +35,6 @@ _ONLY_LOOK = frozenset(
     " symlink".split()
 )
 _ACT_IF_SET = ("arp_count_refresh", "OCF_CHECK_LEVEL")  # IPaddr2 announces its address, Filesystem writes a file
-_WHOLE_RUN = 600 * SECOND  # a log that begins later may be an excerpt
 
 
 def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
@@ -95,7 +93,7 @@ def has_log(incident: Incident, node: str | None, time_us: int | None, *names: s
     """Say whether the files have what a node logged during an operation; with `names`, in a log that is called so."""
     logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
     return any(
-        entry.path in incident.gathered or entry.logs((time_us or 0) - _WHOLE_RUN)
+        entry.path in incident.gathered or entry.logs((time_us or 0) - WHOLE_RUN_LOGGED)
         for entry in logs
         if entry.path.endswith(names or "")
     )
@@ -148,7 +146,7 @@ def _around(time_us: int | None) -> tuple[str, ...]:
     """Return the options of journalctl for the time of a failure; if it is not known, for the latest lines."""
     if time_us is None:
         return ("--lines=50",)
-    moments = (("since", time_us - _BEFORE), ("until", time_us + _AFTER))
+    moments = (("since", time_us - LOG_READ_BEFORE), ("until", time_us + LOG_READ_AFTER))
     return tuple(f"--{name}={instant(moment).strftime('%Y-%m-%d %H:%M:%S')}" for name, moment in moments)
 
 

@@ -22,10 +22,9 @@ from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, needs_of, ports_of
 from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.tolerances import EXPIRES_SOON
 from ha_report.placement.moments import scheduled
-from ha_report.times import SECOND
 
-_SOON_US = 30 * 86400 * SECOND
 _ACCOUNTS = ("user", "pgdba")
 
 
@@ -179,7 +178,7 @@ def _certificates(incident: Incident, service: Service) -> Verdicts:
     name = service.configured.id
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
-            is_near = end_us < (incident.window_us[1] or 0) + _SOON_US
+            is_near = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
             yield (
                 Fault("ends", [source], resource=name, node=node, path=path, time=date_and_clock(end_us))
                 if is_near

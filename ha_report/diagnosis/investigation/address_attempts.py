@@ -16,7 +16,7 @@ from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import ip_of, network_at
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures_at, is_complete, lines_of_agent
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ADDRESS_RESTARTED
 from ha_report.translation import Phrase
 
 # findif.sh (resource-agents 3.9.4 and later), then the findif program before it.
@@ -38,7 +38,6 @@ _WRONG = when_used(
 FINDIF = when_used(r"findif.*failed")
 _RCS = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
 OF_ROUTE = ("no-segment", "interface-down")
-_SOON = 60 * SECOND
 
 
 class Attempt(NamedTuple):
@@ -115,6 +114,8 @@ def start_without_nic(incident: Incident, lost: Failure) -> Failure | None:
     after = (
         failure
         for failure in failures_at(incident, lost.resource, lost.node)
-        if failure.time_us is not None and 0 <= failure.time_us - lost.time_us <= _SOON and may_be_findif(failure)
+        if failure.time_us is not None
+        and 0 <= failure.time_us - lost.time_us <= ADDRESS_RESTARTED
+        and may_be_findif(failure)
     )
     return next((failure for failure in after if lacks_nic(attempt_of(incident, failure))), None)

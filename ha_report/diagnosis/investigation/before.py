@@ -14,12 +14,10 @@ from ha_report.incident.operations.failures import failures_at, failures_of_reso
 from ha_report.incident.operations.jobs import is_recurring_monitor, jobs_before
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import shortened
+from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
 from ha_report.incident.trouble import Trouble
-from ha_report.times import SECOND, microseconds
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
-
-_WORKED = 5 * SECOND  # a service that ends sooner never got to work
-_REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
 
 
 def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
@@ -28,7 +26,11 @@ def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
         return None
     begin_us, end_us = trouble.period
     monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource or "", trouble.node))
-    found = (each for each in monitors if any(begin_us - _REACTION <= time_us <= end_us for time_us in _times(each)))
+    found = (
+        each
+        for each in monitors
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(each))
+    )
     return next((troubles.of_failure(incident, each) for each in found), None)
 
 
@@ -79,6 +81,6 @@ def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
 def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
     """Return when a resource began to run for a while, and when it failed, each in order."""
     stays = stays_of(incident, resource)
-    starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > _WORKED)
+    starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > SERVICE_WORKED)
     failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
     return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))

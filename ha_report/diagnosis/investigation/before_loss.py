@@ -12,13 +12,10 @@ from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import lines_between, words_of
 from ha_report.incident.phrases import clock
-from ha_report.incident.tolerances import LONGEST_TOKEN
+from ha_report.incident.tolerances import LINK_PINGS, LINK_REPORTED, LONGEST_TOKEN
 from ha_report.knowledge.model import CLUSTER_DAEMONS
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_NOTICED = 30 * SECOND  # until corosync calls a link down
-_TOGETHER = 10 * SECOND  # between the reports of two nodes on a link
 _OF_NETWORK = when_used(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
 _FIREWALL = when_used(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
 _DISRUPTIVE = when_used(
@@ -40,13 +37,13 @@ def links_down_us(incident: Incident, time_us: int) -> int:
     """Return when the links went down whose loss the cluster reported at a time, after its token and consensus timeouts."""
     events = between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
     last_us = events[-1].time_us or 0 if events else time_us
-    return next((event.time_us or 0 for event in between(events, last_us - _TOGETHER, last_us)), time_us)
+    return next((event.time_us or 0 for event in between(events, last_us - LINK_REPORTED, last_us)), time_us)
 
 
 def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last thing that was done on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(incident, time_us), set(nodes)
-    recent = (each for each in reversed(changes_of(incident)) if down_us - _NOTICED <= each.time_us <= down_us)
+    recent = (each for each in reversed(changes_of(incident)) if down_us - LINK_PINGS <= each.time_us <= down_us)
     own = (each for each in recent if each.node in names and each.kind in (COMMAND, PACKAGE))
     change = next((each for each in own if each.kind == PACKAGE or _DISRUPTIVE.fullmatch(each.subject)), None)
     if change is None:

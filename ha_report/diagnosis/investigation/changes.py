@@ -44,15 +44,14 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.service_names import programs_of
+from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
 _MOST_TRIGGERED = 12
-_AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint
 _OPEN_TO_ALL = " 0755"  # as nearly all folders on the way to a file are: that locks nobody out
-_MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
 _WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
 _SUFFIX = when_used(r"\.[a-z]{1,7}(?![\w/.-])")  # of a file: it says what kind it is, not whose
 _ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
@@ -175,7 +174,7 @@ def _between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Chan
     """Return the latest changes of a time.  A reboot that somebody asked for began before its line in the log."""
     first, last, later = (
         bisect_right(changes, time_us, key=lambda change: change.time_us)
-        for time_us in (begin_us, end_us + (0 if end_us % SECOND else SECOND - 1), end_us + _MINUTES)
+        for time_us in (begin_us, end_us + (0 if end_us % SECOND else SECOND - 1), end_us + RECENT_COMMAND)
     )
     reboots = (
         change
@@ -207,7 +206,7 @@ def _since_us(incident: Incident, finding: Finding, time_us: int, node: str | No
     if time_us == END_OF_TIME:
         return 0
     if finding.resource is None:
-        return time_us - _DAY
+        return time_us - RECENT_CHANGE
     return last_good_start(incident, base_name(finding.resource), node, time_us) or 0
 
 
@@ -258,11 +257,13 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
     if subject.faulty and change.kind not in (PACKAGE, BOOT, KERNEL) and not _may_break(subject, change):
         return _Touch.NOT
     if change.kind not in OF_NODE:
-        is_answer = not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= _AT_ONCE
+        is_answer = (
+            not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= CHANGE_REJECTED
+        )
         is_answer &= change.kind != SETTING
         return max(_touch_in_cluster(subject, change), _Touch.SURROUNDINGS if is_answer else _Touch.NOT)
     if not subject.resources:
-        is_near = change.kind != COMMAND or time_us - change.time_us <= _MINUTES
+        is_near = change.kind != COMMAND or time_us - change.time_us <= RECENT_COMMAND
         is_of_stack = _OF_STACK.search((change.command if change.kind == COMMAND else change.subject) or "")
         return _Touch.SERVICE if is_near and (is_of_stack or change.kind == KERNEL) else _Touch.NOT
     if subject.topic is Topic.HELD_BACK:
@@ -358,7 +359,7 @@ def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
     change, end_us = same[-1], min(time_us, incident.window_us[1] or time_us)
     is_exact = change.since_us is None or change.kind in OF_NODE
     begin_us = min(other.time_us for other in last.values()) if is_exact else change.since_us or 0
-    shown = clock if abs(end_us - begin_us) < _DAY // 2 else date_and_clock
+    shown = clock if abs(end_us - begin_us) < RECENT_CHANGE // 2 else date_and_clock
     if begin_us // SECOND == change.time_us // SECOND:
         when = Phrase("at {time}", time=shown(change.time_us))
     else:

@@ -15,16 +15,13 @@ from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_u
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import label_of, node_names
 from ha_report.incident.phrases import without_loose_end
+from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTS, LATEST_JOIN, START_OR_STOP_NOTICED
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
 
 _GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
 _STATEMENTS = ("unexplained", "daemon-warning")
-_TOGETHER = 600 * SECOND  # between the reports of a cause and its consequences
-_EXPECTED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
-_JOINED = 300 * SECOND  # a cluster that started is in a membership within this time
-_AT_ONCE = 30 * SECOND
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _SERVANT = when_used(r"\s*(/\S+?):\s")
 _CHATTER = when_used(r"\b(?:info|debug|trace)\b")
@@ -115,7 +112,7 @@ def _was_retried(incident: Incident, event: Event) -> bool:
     if event.time_us is None or "otherwise retrying" not in event.text:
         return False
     starts = between(
-        written_by(incident, event.writer or "", ("stack-started",)), event.time_us, event.time_us + _JOINED
+        written_by(incident, event.writer or "", ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN
     )
     return any(start.program == "pacemakerd" for start in starts)
 
@@ -161,7 +158,7 @@ def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
     if len(left) < symptom.least or (symptom.down == DAEMON_DOWN and _went_on(incident, problem.events[-1])):
         return True
     return symptom.departure and any(
-        abs(departure.time_us - event.time_us) <= _EXPECTED
+        abs(departure.time_us - event.time_us) <= START_OR_STOP_NOTICED
         for departure in departures(incident)
         for event in problem.events
         if event.time_us is not None
@@ -173,13 +170,15 @@ def _went_on(incident: Incident, report: Event) -> bool:
     if report.time_us is None or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
-    soon = between(written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + _AT_ONCE)
+    soon = between(written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + DAEMON_REACTS)
     later = [event for event in soon if event.file == report.file and event.line > report.line]
     return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 
 
 def _is_near(events: list[Event], event: Event) -> bool:
-    return event.time_us is not None and bool(between(events, event.time_us - _EXPECTED, event.time_us + _EXPECTED))
+    return event.time_us is not None and bool(
+        between(events, event.time_us - START_OR_STOP_NOTICED, event.time_us + START_OR_STOP_NOTICED)
+    )
 
 
 def _causes(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[DaemonProblem]:
@@ -202,7 +201,7 @@ def explains(cause: Symptom, symptom: Symptom) -> bool:
 def _is_together(cause: DaemonProblem, problem: DaemonProblem) -> bool:
     if cause.first_us is None or problem.first_us is None or cause.last_us is None:
         return True
-    return cause.first_us - _TOGETHER <= problem.first_us <= cause.last_us + _TOGETHER
+    return cause.first_us - CONSEQUENCE_REPORTED <= problem.first_us <= cause.last_us + CONSEQUENCE_REPORTED
 
 
 def _with_consequences(
@@ -257,5 +256,5 @@ def _restart(incident: Incident, last: Event) -> Event | None:
 
 def _worked(incident: Incident, start: Event) -> bool:
     at = start.time_us or 0
-    joined = between(events_of(incident, "membership", "node-state", "controller-state"), at, at + _JOINED)
+    joined = between(events_of(incident, "membership", "node-state", "controller-state"), at, at + LATEST_JOIN)
     return any(event.writer == start.writer for event in joined)

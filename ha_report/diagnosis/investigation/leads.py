@@ -18,6 +18,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, is_complaint, reports_success, shape_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.run_periods import before, good_periods
+from ha_report.incident.tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
@@ -28,7 +29,6 @@ _NOT_YET = when_used(
     r"|can(?:no|')t connect|(?:sock|pid).{0,200}(?:no such file|not found|not exist)|already (?:running|started)"
 )
 _OF_REQUEST = when_used(r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)")  # a server survives a bad request
-_LASTING, _BESIDE = 60 * SECOND, 10 * SECOND
 _AT_WORK = when_used(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
 )
@@ -39,7 +39,6 @@ _TIDYING_UP = when_used(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
 _FAREWELL = when_used(
     r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
 )
-_LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 
 
 @per_incident
@@ -68,7 +67,7 @@ def _beside_the_point(incident: Incident, trouble: Trouble, lines: list[Statemen
     """Return the lines that yield to any other: the service ran on after them, or a program with a like name wrote them."""
     end = service_end(incident, trouble)
     own = [line for line in lines if line.origin is Origin.SERVICE and line.level < Level.FATAL]
-    early = (line for line in own if end and line.time_us < end.time_us - _LAST_LINES)
+    early = (line for line in own if end and line.time_us < end.time_us - TIMEOUT_REACTION)
     return {*early, *(line for line in own if _is_of_namesake(trouble, line) or _GOES_ON.search(line.words))}
 
 
@@ -165,9 +164,9 @@ def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
 
 def companion_of(incident: Incident, node: str | None, first_us: int | None, last_us: int | None) -> Statement | None:
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
-    if first_us is None or last_us is None or last_us - first_us < _LASTING:
+    if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
         return None
-    periods = (before(first_us), *(Period(at - _BESIDE, at + _BESIDE) for at in (first_us, last_us)))
+    periods = (before(first_us), *(Period(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)))
     earlier, at_first, at_last = (system_statements(incident, node, period, frozenset()) for period in periods)
     shapes = {shape_of(line.words) for line in at_last} - {shape_of(line.words) for line in earlier}
     return next((line for line in at_first if shape_of(line.words) in shapes and _is_grave(line)), None)
@@ -208,7 +207,7 @@ def last_progress(incident: Incident, trouble: Trouble) -> Statement | None:
     working = [
         line
         for line in lines
-        if middle_us <= line.time_us <= period.end_us - _LAST_LINES
+        if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
         and line.level < Level.ERROR
         and line.weight is Weight.NOTHING
         and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)

@@ -41,6 +41,7 @@ from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failures import agent_message, failures, is_logged, result_lines
 from ha_report.incident.phrases import clean
 from ha_report.incident.service_names import is_one_of, service_names
+from ha_report.incident.tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
@@ -54,7 +55,6 @@ _NOT_STARTED = when_used(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it be
 _SHORT = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
 _LINES_OF_INFO = 2
-_SLACK_S = 5  # between the clocks of programs, and for whole seconds
 _DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # by a log, if they have a time
 # Kinds of events of which the cluster's other lines, and so the rules, tell nothing more.
 _NOT_UNDERSTOOD = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
@@ -254,7 +254,7 @@ def _above(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
     reported = stamp_of(incident.quotes.evidence(source).text)
     for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
         written, fields = stamp_of(line.text), incident.fields_of(line.text)
-        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, _SLACK_S)
+        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
         if is_near and (fields.program is None or is_one_of(fields.program.lower(), trouble.speakers)):
             origin = Origin.SERVICE if fields.program else Origin.PASTE
             said = _statement(line, fields.message, origin, fields.program or "", trouble.time_us or 0)

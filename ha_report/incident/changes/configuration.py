@@ -11,9 +11,8 @@ from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.revisions import Saved, saved_configurations
 from ha_report.incident.changes.tree import Tree
 from ha_report.incident.incident import Incident
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import INPUT_BEHIND_DIFF
 
-_LATE = 60 * SECOND  # an input of the scheduler can be older than a diff that was logged so long before it
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
 _STATE = when_used(
     r"property (?:dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh|expected-quorum-votes|\S+_REPL_INFO|hana_\S+)"
@@ -82,7 +81,7 @@ class _Follower:
     def after_cib(self, cib: Saved) -> list[Change]:
         """Return what a CIB shows that no diff did."""
         epoch = cib.revision.epoch
-        if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + _LATE):
+        if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + INPUT_BEHIND_DIFF):
             return []
         tree = self._first[1] if cib is self._first[0] else self._read(cib)
         changes = []

@@ -23,13 +23,13 @@ from ha_report.incident.history.overtaken import end_of_set_up
 from ha_report.incident.history.stays import placement
 from ha_report.incident.history.switches import configuration_changes
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
 from ha_report.times import SECOND
 
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
 _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
 # From a command to its effect: any, one that the command names, and that of an editor, an upgrade or a reboot.
-_AT_ONCE, _NAMED, _LONG_RUN = 3 * SECOND, 15 * SECOND, 600 * SECOND
 _MOST_ASKED = 20  # commands before a change
 
 
@@ -96,11 +96,13 @@ def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
 def _made(command: Change, change: Change) -> bool:
     """Say whether a command, which ran on the same node before a change, is one that makes such a change."""
     delay_us, words = change.time_us - command.time_us, (command.command or "").split()
-    if change.since_us is not None or change.kind == RULE or delay_us > _LONG_RUN:
+    if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
         return False
     if change.kind in OF_CONFIGURATION or change.kind == TICKET:
         is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
-        return command.subject in _CIB_TOOLS and delay_us <= (_NAMED if is_named else _AT_ONCE)
+        return command.subject in _CIB_TOOLS and delay_us <= (
+            NAMED_COMMAND_CHANGES_CIB if is_named else COMMAND_CHANGES_CIB
+        )
     if change.kind == PACKAGE:
         return _installs(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):

@@ -8,9 +8,9 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import PathStatus, SystemFacts
+from ha_report.incident.tolerances import FILE_INSTALLED
 from ha_report.times import SECOND
 
-_INSTALLING = 5 * SECOND  # from writing a file to its rename and its mode
 # What running programs write themselves.
 _WRITTEN = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
 _PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
@@ -59,7 +59,7 @@ def _files(facts: SystemFacts) -> Iterator[Change]:
         if status.kind == "file" and not _WRITTEN.match(status.path):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
         is_as_shipped = _access(status) == "root:root 0755" and _OF_SYSTEM.fullmatch(status.path)
-        if changed_us is not None and changed_us > modified_us + _INSTALLING and not is_as_shipped:
+        if changed_us is not None and changed_us > modified_us + FILE_INSTALLED and not is_as_shipped:
             yield Change(changed_us, FILE, CHANGED, status.path, after=_access(status), sources=(status.source,))
 
 

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Revision, Source
+from ha_report.incident.tolerances import ZONES_APART
 from ha_report.times import SECOND, microseconds
 
-_ANY_ZONE = 26 * 3600 * SECOND  # the most that two zones differ
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
@@ -50,7 +50,7 @@ def unchanged_configuration(incident: Incident, begin_us: int, end_us: int) -> S
     saved = saved_configurations(incident)
     place = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
     for cib in saved[max(place - 1, 0) : place + 1]:
-        is_older = cib.seen_us <= begin_us or (cib.written_us is not None and cib.written_us + _ANY_ZONE < begin_us)
+        is_older = cib.seen_us <= begin_us or (cib.written_us is not None and cib.written_us + ZONES_APART < begin_us)
         if is_older and end_us // SECOND <= cib.last_seen_us // SECOND:
             return cib.revision.source
     return None

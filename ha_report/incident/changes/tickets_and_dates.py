@@ -10,7 +10,8 @@ from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
-from ha_report.times import SECOND, microseconds
+from ha_report.incident.tolerances import STATUS_AGE
+from ha_report.times import microseconds
 
 _EFFECTS = {("granted", True): "granted", ("granted", False): "revoked", ("standby", True): "standby", ("standby", False): "activated"}  # fmt: skip
 _FLAG = when_used(r"\b(?<!-)(granted|standby)=\"?(true|false)")
@@ -18,7 +19,6 @@ _DATE = when_used(
     r"(?:date (?P<order>lt|gt) |\b(?P<bound>start|end)=)\"?"
     r"(?P<day>\d{4}-\d\d-\d\d)(?:[T ](?P<clock>\d\d:\d\d(?::\d\d)?) ?(?P<zone>Z|[+-]\d\d:?\d\d)?)?\"?"
 )
-_ROUNDED = 2 * SECOND  # an input of the scheduler has no fractions of a second
 
 
 def ticket_changes(incident: Incident) -> Iterator[Change]:
@@ -27,11 +27,11 @@ def ticket_changes(incident: Incident) -> Iterator[Change]:
     needs = _resources_by_ticket(incident)
     seen = [(change.time_us, change) for change in _logged_tickets(incident)]
     logged = {change.subject for _, change in seen}
-    seen += [(change.time_us + _ROUNDED, change) for change in _saved_tickets(incident)]
+    seen += [(change.time_us + STATUS_AGE, change) for change in _saved_tickets(incident)]
     for _, change in sorted(seen, key=lambda entry: entry[0]):
         key, is_logged = (change.subject, change.name), change.since_us is None
         last = states.get(key)
-        if last and not is_logged and change.subject in logged and change.time_us < last.time_us + _ROUNDED:
+        if last and not is_logged and change.subject in logged and change.time_us < last.time_us + STATUS_AGE:
             continue
         states[key] = change
         if last.after != change.after if last else is_logged:

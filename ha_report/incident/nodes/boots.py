@@ -16,10 +16,9 @@ from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import ListedBoot, SystemFacts
-from ha_report.incident.tolerances import KERNEL_REPLAYED, ROUNDING, SAME_BOOT
+from ha_report.incident.tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
 from ha_report.times import SECOND
 
-_BEFORE_BANNER_S = 5  # a logger writes its own start, and the kernel some lines, before the kernel's version
 _TAIL = 120  # lines
 _HOUR_S = 3600
 
@@ -121,7 +120,7 @@ def _with_tail(incident: Incident, boot: Boot) -> Boot:
     lines = [each for each in lines if clock_of(each.text) is not None and incident.fields_of(each.text).node == host]
     while lines and booted_s is not None:
         silence_s = (booted_s - (clock_of(lines[-1].text) or 0)) % DAY_S
-        if not (boot.kernel and (silence_s <= _BEFORE_BANNER_S or silence_s > DAY_S - _BEFORE_BANNER_S)):
+        if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
             is_dated = _day(lines[-1]) == _day(first) or booted_s < silence_s < _HOUR_S
             last_us = (boot.time_us // SECOND - silence_s) * SECOND
             return boot._replace(tail=tuple(lines), last_us=last_us if is_dated else None)

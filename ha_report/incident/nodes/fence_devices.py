@@ -21,8 +21,7 @@ from ha_report.incident.model import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
-from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, FENCING_DEVICE
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCKS, FENCING_DEVICE
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = when_used(r"[^\s,;]+")
@@ -119,7 +118,7 @@ def agent_statements(incident: Incident) -> list[Event]:
     ):
         text = words_of_agent(event)
         if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
-            second = None if event.time_us is None else event.time_us // (2 * SECOND)
+            second = None if event.time_us is None else event.time_us // CLOCKS
             found.setdefault((text, event.writer, second), event)
     return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
 

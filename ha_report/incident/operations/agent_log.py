@@ -6,10 +6,9 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, FailedOperation, Source, base_name
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # of the result, in which the agent's lines are looked for
-_LONGEST_RUN = 1200 * SECOND
 _LEVEL = when_used(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _BEGAN = ("operation-started", "operation-requested")
 
@@ -18,7 +17,7 @@ def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) ->
     """Return when the run that ended at `end_us` was begun, as the executor or the controller reports it."""
     begun = [
         event.time_us
-        for event in between(events_of(incident, *_BEGAN), end_us - _LONGEST_RUN, end_us)
+        for event in between(events_of(incident, *_BEGAN), end_us - UNKNOWN_TIMEOUT, end_us)
         if base_name(event.resource or "") == base_name(operation.resource)
         and event.operation == operation.operation
         and operation.node in (event.node, event.writer)

@@ -11,10 +11,9 @@ from collections.abc import Mapping, Sequence
 from ha_report.incident.event_lookups import between, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.model import Event
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import LONGEST_OPERATION
 
 _NAMING_PIDS = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
-_LONGEST = 3600 * SECOND  # pids are used again
 _Runs = dict[tuple[str | None, str | None], list[Event]]  # the executor's lines, by node and by pid or agent
 
 
@@ -36,7 +35,7 @@ def attributed(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event
 
 def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
     time_us = event.time_us or 0
-    reach = time_us - _LONGEST, time_us + _LONGEST
+    reach = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
     of_pid = between(by_pid.get((event.node, str(event.pid)), []), *reach)  # it is named at the start or at the end
     run = min(of_pid, key=lambda run: abs((run.time_us or 0) - time_us), default=None)
     if run is None and event.resource is None:

@@ -18,14 +18,17 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, any_between
 from ha_report.incident.model import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
+from ha_report.incident.tolerances import (
+    LOG_LAG,
+    RECORDS_ACROSS_ZONES,
+    ROUNDING,
+    SNAPSHOT_LAG,
+    UNKNOWN_TIMEOUT,
+    ZONE_STEP,
+    ZONES,
+)
 from ha_report.times import SECOND
 
-_ROUNDING = SECOND  # between two times of one moment, if one of them is in whole seconds
-LOG_LAG = 5 * SECOND  # between syslog and detail log, or between the lines of two daemons
-SNAPSHOT_LAG = 120 * SECOND  # a snapshot has the start of an operation, in whole seconds; the log its end
-UNKNOWN_TIMEOUT = 1200 * SECOND  # how long an operation may have run that timed out, if no record has its duration
-_QUARTER = 900 * SECOND  # times in different zones are whole quarters of an hour apart
-FARTHEST_ZONE = 15 * 3600 * SECOND
 # The most reliable reporter of each field comes first: the one that ran the operation.
 RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
 SNAPSHOTS = {"cib", "crm_mon"}
@@ -104,7 +107,7 @@ class Execution:
         if reporter is None or record.time_us is None or reporter not in self._spans:
             return True
         first, last = self._spans[reporter]  # a reporter of two failures gives each its own time
-        return last - _ROUNDING <= record.time_us <= first + _ROUNDING
+        return last - ROUNDING <= record.time_us <= first + ROUNDING
 
     def reaches(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether `record` can be of this execution though its time is `distance_us` from that of another record."""
@@ -123,8 +126,8 @@ class Execution:
         kinds = self._from_snapshot | {record.reported_by in SNAPSHOTS}
         if len(kinds) == 1 or record.call is None or self.call is None:
             return False
-        rest = min(distance_us % _QUARTER, _QUARTER - distance_us % _QUARTER)
-        return distance_us <= FARTHEST_ZONE and rest <= 10 * SECOND
+        rest = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
+        return distance_us <= ZONES and rest <= RECORDS_ACROSS_ZONES
 
 
 def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
@@ -212,7 +215,7 @@ def _reaches(records: list[OperationRecord]) -> tuple[int, int]:
     if len({record.moment for record in records}) == 1:
         reach_us = LOG_LAG
     kinds = {record.reported_by in SNAPSHOTS for record in records if record.call is not None}
-    return reach_us, max(reach_us, FARTHEST_ZONE) if len(kinds) > 1 else reach_us
+    return reach_us, max(reach_us, ZONES) if len(kinds) > 1 else reach_us
 
 
 class _ByTime:

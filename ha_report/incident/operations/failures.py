@@ -29,14 +29,16 @@ from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.reported_failures import has_result, reported_operations
 from ha_report.incident.phrases import clean
+from ha_report.incident.tolerances import (
+    FAILURES_APART,
+    OUTPUT_AFTER_RESULT,
+    OUTPUT_BEFORE_RESULT,
+    OUTPUT_BEFORE_TIMEOUT,
+)
 from ha_report.times import SECOND, microseconds
 
 # An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.
-_BEFORE = 3 * SECOND
-_AFTER = 2 * SECOND
-_LONGEST_RUN = 30 * SECOND  # how long before the end of an operation its lines are searched for
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
-_LONGEST_PAUSE = 3600 * SECOND  # the same failure after a longer pause is a new one
 _NOISE = when_used(
     r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
     # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
@@ -133,7 +135,7 @@ def _outcome(operation: FailedOperation) -> tuple[object, ...]:
 
 def _is_repeat(run: list[FailedOperation], operation: FailedOperation) -> bool:
     before, time = run[-1].time, operation.time
-    return before is None or time is None or microseconds(time) - microseconds(before) <= _LONGEST_PAUSE
+    return before is None or time is None or microseconds(time) - microseconds(before) <= FAILURES_APART
 
 
 @per_incident
@@ -141,12 +143,12 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
     if failure.time_us is None:
         return _lines_at(incident, failure) or _lines_anywhere(incident, failure)
-    begin = failure.time_us - (_LONGEST_RUN if failure.timed_out else _BEFORE)
+    begin = failure.time_us - (OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT)
     if failure.timed_out:
         began = begin_of_run(incident, failure.first, failure.time_us)
         begin = begin if began is None else began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
-    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + _AFTER))
+    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not _is_noise(event)]
     events = [event for event in near if _is_of(event, failure)]
     events += _lines_on_same_path(near, events, failure)
@@ -167,7 +169,10 @@ def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """
     at, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
     if at is not None and is_logged(incident, failure):
-        events = [*between(events, at - _LONGEST_RUN, at + _AFTER), *between(events, END_OF_TIME, END_OF_TIME)]
+        events = [
+            *between(events, at - OUTPUT_BEFORE_TIMEOUT, at + OUTPUT_AFTER_RESULT),
+            *between(events, END_OF_TIME, END_OF_TIME),
+        ]
     found = tuple(event for event in events if _is_of(event, failure))
     return found or _lines_of_renamed(incident, failure)
 
@@ -186,7 +191,11 @@ def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
 def is_logged(incident: Incident, failure: Failure) -> bool:
     """Say whether a log has the end of the operation; a status has its begin, often in another zone."""
     at = failure.time_us
-    results = () if at is None else between(results_of(incident, failure.resource), at - _AFTER, at + _AFTER)
+    results = (
+        ()
+        if at is None
+        else between(results_of(incident, failure.resource), at - OUTPUT_AFTER_RESULT, at + OUTPUT_AFTER_RESULT)
+    )
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 

@@ -15,9 +15,9 @@ from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.daemon_deaths import deaths
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
+from ha_report.incident.tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 
-_SOON = 60 * SECOND
 _UP = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 _CREATED = when_used(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 
@@ -89,7 +89,7 @@ def _was_started(incident: Incident, probe: Event, started_us: int | None) -> bo
 def _created(incident: Incident, name: str, time_us: int) -> Event | None:
     """Return the line that shows that the resource, its group or clone had just been configured."""
     names = {name, *(resource.id for resource in parents_of(incident, name))}
-    for event in between(events_of(incident, "transition-aborted"), time_us - _SOON, time_us):
+    for event in between(events_of(incident, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
         made = _CREATED.search(event.reason or "")
         if made is not None and made[1] in names:
             return event
@@ -97,5 +97,5 @@ def _created(incident: Incident, name: str, time_us: int) -> Event | None:
 
 
 def _active_twice(incident: Incident, name: str, time_us: int) -> Event | None:
-    near = between(events_of(incident, "active-twice"), time_us - SECOND, time_us + _SOON)
+    near = between(events_of(incident, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
     return next((event for event in near if base_name((event.resource or "").rpartition(":")[2]) == name), None)

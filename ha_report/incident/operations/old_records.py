@@ -8,10 +8,9 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_about, events_of, failed_by_resource
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import FailedOperation, OcfRc, Source, base_name
+from ha_report.incident.tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
 from ha_report.times import SECOND, microseconds
 
-_RECOVERED = 60 * SECOND  # by then the cluster has reacted to a failure
-_ONE_RUN = 5 * SECOND  # within which the scheduler logs a failure and what it plans
 _HAS_TIME = when_used(r" at [A-Z][a-z]{2} +\d+ \d\d:")
 _REPEATED = ("operation-failed", "restart-prevented")
 _LASTING = ("banned-by-failures", "restart-prevented", "cannot-run")
@@ -45,14 +44,14 @@ def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
         time_us = times.get(source, times.get(Source(source.file, 0)))
         if time_us is None:
             return False
-        if time_us - begin < _RECOVERED and (source not in undated or _is_reacted_to(incident, failed, time_us)):
+        if time_us - begin < FAILURE_HANDLED and (source not in undated or _is_reacted_to(incident, failed, time_us)):
             return False
     return True
 
 
 def _is_reacted_to(incident: Incident, failed: FailedOperation, time_us: int) -> bool:
     """Say whether the scheduler plans an action for the resource in the run that repeats a failure: then it is a new one."""
-    near = between(events_of(incident, "action-planned"), time_us - SECOND, time_us + _ONE_RUN)
+    near = between(events_of(incident, "action-planned"), time_us - SECOND, time_us + ONE_SCHEDULER_RUN)
     return any(event.resource and base_name(event.resource) == base_name(failed.resource) for event in near)
 
 

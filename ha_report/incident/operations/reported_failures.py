@@ -11,10 +11,10 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_of_script
+from ha_report.incident.tolerances import ONE_AGENT_RUN
 from ha_report.times import utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
-_TOGETHER = 60_000_000  # microseconds between two lines of one run
 _ENDED = ("operation-result", "operation-ended", "operation-failed", "action-failed")
 _COMPLAINTS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
 _CONTROLLED = (*_ENDED, "action-requested", "action-planned")
@@ -93,7 +93,7 @@ def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
     for event in events:
         key = (base_name(event.resource or ""), event.node or event.writer, event.operation)
         run = open_runs.get(key)
-        if run is not None and (event.time_us or 0) - (run[-1].time_us or 0) <= _TOGETHER:
+        if run is not None and (event.time_us or 0) - (run[-1].time_us or 0) <= ONE_AGENT_RUN:
             run.append(event)
         else:
             open_runs[key] = [event]
@@ -107,7 +107,9 @@ def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
     begins = {place: sorted(run[0].time_us or 0 for run in of_place) for place, of_place in known.items()}
     for run in runs:
         at = run[0].time_us or 0
-        if run[0].operation is not None or not any_between(begins.get(_place(run), []), at - _TOGETHER, at + _TOGETHER):
+        if run[0].operation is not None or not any_between(
+            begins.get(_place(run), []), at - ONE_AGENT_RUN, at + ONE_AGENT_RUN
+        ):
             yield run
 
 

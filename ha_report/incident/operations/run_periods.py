@@ -13,27 +13,31 @@ from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.tolerances import (
+    DEFAULT_TIMEOUT,
+    HEALTHY_BEFORE,
+    LONGEST_MONITOR_INTERVAL,
+    START_SETTLED,
+    TROUBLE_ONSET,
+    USUAL_TIMEOUT,
+)
 from ha_report.incident.trouble import Period
-from ha_report.times import SECOND, microseconds
+from ha_report.times import microseconds
 
-_USUAL_RUN, _USUAL_TIMEOUT = 20 * SECOND, 60 * SECOND  # if no line has the begin
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
 _TIMEOUT = when_used(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
 _AMOUNT = when_used(r"([\d.]+)([a-z]*)")
 _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
-_LONGEST_INTERVAL = 120 * SECOND
-_SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
-_ONSET, _EARLIER = 120 * SECOND, 600 * SECOND  # trouble can show in a log before an operation fails
 
 
 def period_of(incident: Incident, failure: Failure) -> Period | None:
     """Return when the first failed run took place; for a recurring monitor, from the run or the start before it."""
     if (end_us := failure.time_us) is None:
         return None
-    usual = _timeout_us(incident, failure) if failure.timed_out else _USUAL_RUN
+    usual = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
     if failure.operation != "monitor" or failure.is_probe:
         return Period(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
-    begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, _LONGEST_INTERVAL)
+    begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
     starts = _starts(incident, failure.resource, failure.node)
     if place := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start(incident, failure, failure.node, starts[place - 1]).begin_us)
@@ -47,7 +51,7 @@ def _timeout_us(incident: Incident, failure: Failure) -> int:
     if limits and limits[0]:
         return limits[0] * 1000
     texts = (line.text for line in result_lines(incident, failure))
-    return 1000 * next(filter(None, map(timeout_ms_in, texts)), 0) or _USUAL_TIMEOUT
+    return 1000 * next(filter(None, map(timeout_ms_in, texts)), 0) or USUAL_TIMEOUT
 
 
 def timeout_ms_in(text: str) -> int | None:
@@ -63,7 +67,7 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
         return []
     found = [(node, _start(incident, failure, node, at)) for node, at in _good_starts(incident, failure.resource)]
     failed = _failure_times(incident).get(failure.resource, [])
-    if not any_between(failed, period.begin_us - _EARLIER, period.begin_us - 1):
+    if not any_between(failed, period.begin_us - HEALTHY_BEFORE, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
     return found
 
@@ -87,18 +91,18 @@ def _good_stays(incident: Incident, resource: str, node: str | None) -> list[Sta
 
 
 def _failed_soon(stay: Stay) -> bool:
-    is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < _SETTLED
+    is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < START_SETTLED
     return is_short and stay.after is not None and stay.after.cause is Cause.FAILURE
 
 
 def before(trouble_us: int) -> Period:
     """Return the minutes before a trouble, without the last ones."""
-    return Period(trouble_us - _EARLIER, trouble_us - _ONSET)
+    return Period(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
 
 
 def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) -> Period:
     begin_us = begin_of_run(incident, failure.first._replace(operation="start", node=node), end_us)
-    return Period(begin_us or end_us - _USUAL_RUN, end_us)
+    return Period(begin_us or end_us - DEFAULT_TIMEOUT, end_us)
 
 
 @per_incident

@@ -14,10 +14,8 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
 
-_OLD = 600 * SECOND  # a more recent failure is part of the incident
-_TOGETHER = 120 * SECOND  # in which a collector runs crm_mon on all nodes
 _OVER_ONCE_IT_RUNS = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
 
 
@@ -49,12 +47,12 @@ def _last(incident: Incident) -> list[Snapshot]:
     """Return the last outputs of crm_mon, of all nodes."""
     timed = [each for each in incident.snapshots if each.format.startswith("crm_mon") and each.time_us is not None]
     end = max((snapshot.time_us or 0 for snapshot in timed), default=0)
-    return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= _TOGETHER]
+    return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= STATUSES_OF_ALL_NODES]
 
 
 def _old_records(snapshot: Snapshot) -> Iterator[OperationRecord]:
     for record in snapshot.operations:
-        if record.time_us is not None and (snapshot.time_us or 0) - record.time_us >= _OLD:
+        if record.time_us is not None and (snapshot.time_us or 0) - record.time_us >= STALE_FAILURE:
             yield record
 
 

@@ -13,12 +13,11 @@ from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
-from ha_report.incident.tolerances import ABOUT
+from ha_report.incident.tolerances import ABOUT, ONE_UPGRADE
 from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_TOGETHER = 60 * SECOND  # between the packages of one upgrade
 _MOST_APART, _MOST_NAMED = 3, 5
 
 
@@ -76,7 +75,7 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     latest: dict[tuple[object, ...], _Batch] = {}
     for change in changes:
         kind = "configuration" if change.kind in OF_CONFIGURATION else change.kind
-        reach_us = {PACKAGE: _TOGETHER, FILE: _TOGETHER, "configuration": 0}.get(kind, -1)
+        reach_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
         batch = latest.get(key := (kind, change.node, change.user, change.command))
         if batch is None or change.time_us - batch.changes[-1].time_us > reach_us:
             batches.append(batch := _Batch(kind, []))

@@ -10,10 +10,8 @@ from ha_report.incident.history.service_state import impaired_resources, is_fenc
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source, base_name
 from ha_report.incident.operations.failures import failures
-from ha_report.times import SECOND, microseconds
-
-QUIET = 300 * SECOND  # after this time without a failure, the next one begins a new chapter
-_TOGETHER = 60 * SECOND  # between a failure and an outage that belongs to it
+from ha_report.incident.tolerances import CHAPTERS_APART, OUTAGE_OF_FAILURE
+from ha_report.times import microseconds
 
 
 class Chapter(NamedTuple):
@@ -31,7 +29,7 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
     spans = [(*_span(finding, ends), number) for number, finding in enumerate(errors)]
     groups: list[tuple[int, int, list[int]]] = []
     for begin, end, number in sorted(spans):
-        if groups and begin - groups[-1][1] <= QUIET:
+        if groups and begin - groups[-1][1] <= CHAPTERS_APART:
             first, last, numbers = groups[-1]
             numbers.append(number)
             groups[-1] = first, max(last, end), numbers
@@ -45,7 +43,7 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
 
 def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
     """Return when the last resource runs again that stopped during a chapter; at least the end of the chapter."""
-    gaps = downtime_from(incident, begin_us - _TOGETHER, end_us + _TOGETHER)
+    gaps = downtime_from(incident, begin_us - OUTAGE_OF_FAILURE, end_us + OUTAGE_OF_FAILURE)
     return max(end_us, *(gap.end_us or 0 for gap in gaps), 0)
 
 

@@ -11,13 +11,13 @@ from itertools import pairwise
 from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
+from ha_report.incident.tolerances import VIEWER_LAG_S
 from parsers.logs.clock import DAY, Moment, in_nearest_year, timed_lines, zone_difference_s
 from parsers.text.forms.form import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, readings_of
 
 _IN_MEMORY = 16 << 20  # bytes of entries; more wait in a file
 _MOSTLY = 4  # times as many steps go in one direction as in the other
-_LAG_S = 10  # between a line and its arrival at the viewer
 
 
 class Entry(NamedTuple):
@@ -163,5 +163,5 @@ def _add_clues(viewed: Moment, line: str, facts: ExportFacts) -> None:
     naive_us = own.time_us if own.dated else in_nearest_year(own.time_us, viewed.time_us)
     if abs(naive_us - viewed.time_us) <= DAY:
         facts.dates.append(naive_us)
-        offset_s = zone_difference_s(naive_us - viewed.time_us, _LAG_S)
+        offset_s = zone_difference_s(naive_us - viewed.time_us, VIEWER_LAG_S)
         facts.offsets += [offset_s] if viewed.absolute and offset_s is not None else []

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import LOG_LINES_APART
 from parsers.logs.clock import timed_lines
 from parsers.logs.headers import LineReader
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
@@ -17,7 +17,6 @@ _FACILITY = when_used(r"(?<= )<?(?:kern|user|mail|daemon|auth|authpriv|syslog|cr
 _TAG = when_used(r" [\w./()-]{1,100}\[\d+\]: ")  # of a line without a host
 _FEWEST_STEPS = 2  # back in time; one is a clock that was set
 _MOSTLY = 5  # times as many steps go back as forward
-_SHORT_STEP = 60 * SECOND  # excerpts that were pasted in the wrong order are farther apart
 
 
 def _with_other_times(lines: Lines) -> Iterator[Entry]:
@@ -49,7 +48,7 @@ def _is_newest_first(head: str) -> bool:
         back += [-step_us] if step_us < 0 else []
         if forward > len(back) + _FEWEST_STEPS:
             return False
-    return len(back) >= max(_FEWEST_STEPS, forward * _MOSTLY) and min(back) <= _SHORT_STEP
+    return len(back) >= max(_FEWEST_STEPS, forward * _MOSTLY) and min(back) <= LOG_LINES_APART
 
 
 def _steps(head: str) -> Iterator[int]:

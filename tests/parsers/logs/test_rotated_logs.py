@@ -7,8 +7,9 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ha_report.incident.incident import Window
+from ha_report.incident.tolerances import AROUND_WINDOW
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside
-from parsers.logs.window import SLACK, ReadWindow
+from parsers.logs.window import ReadWindow
 from parsers.read import ReadOptions, read
 
 UTC = timezone.utc
@@ -93,8 +94,8 @@ def heads(first_time, second_time):
 def test_a_log_is_read_if_it_comes_within_an_hour_of_the_window(beyond_us, outside):
     end = BEGIN + timedelta(weeks=1)
     logs = heads(BEGIN.isoformat(), end.isoformat())
-    assert logs_outside(logs, ReadWindow(None, us(BEGIN) - SLACK - beyond_us, None)) == outside
-    assert logs_outside(logs, ReadWindow(us(end) + SLACK + beyond_us, None, None)) == outside
+    assert logs_outside(logs, ReadWindow(None, us(BEGIN) - AROUND_WINDOW - beyond_us, None)) == outside
+    assert logs_outside(logs, ReadWindow(us(end) + AROUND_WINDOW + beyond_us, None, None)) == outside
 
 
 def test_no_log_is_passed_over_if_only_some_files_have_years():

@@ -18,10 +18,9 @@ from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.stalls import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
 from ha_report.incident.phrases import listed
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import PARALLEL_STARTS
 from ha_report.translation import Phrase
 
-_AT_ONCE = 2 * SECOND  # starts that end this close together may have run side by side
 _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'
 
 
@@ -43,7 +42,9 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
     stays = stays_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
     at = inquiry.trouble.time_us or 0
     there = [
-        stay for stay in stays if stay.node == inquiry.node and stay.begin_us < at - _AT_ONCE < (stay.end_us or at)
+        stay
+        for stay in stays
+        if stay.node == inquiry.node and stay.begin_us < at - PARALLEL_STARTS < (stay.end_us or at)
     ]
     if there:
         fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=inquiry.node)

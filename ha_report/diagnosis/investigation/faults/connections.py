@@ -19,12 +19,11 @@ from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.phrases import clock
 from ha_report.incident.service_names import is_one_of, service_names
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ONE_TRANSITION
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
 _TAKEN = when_used(r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)")
-_SIDE_BY_SIDE = 120 * SECOND  # a start that ends later is not of the same transition
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -143,7 +142,7 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
     ):
         return None
     stays = (stay for stay in stays_of(incident, owner) if stay.node == host and stay.first.is_exact)
-    stay = next((stay for stay in stays if period.begin_us < stay.begin_us < period.end_us + _SIDE_BY_SIDE), None)
+    stay = next((stay for stay in stays if period.begin_us < stay.begin_us < period.end_us + ONE_TRANSITION), None)
     if stay is None:
         return None
     words = {"resource": inquiry.resource, "server": owner, "port": listener.port, "node": host}

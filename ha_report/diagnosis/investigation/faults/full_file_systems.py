@@ -14,12 +14,11 @@ from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import is_below
+from ha_report.incident.tolerances import DISK_FILLS
 from ha_report.incident.trouble import Period
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
-_FILLING = 3600 * SECOND
 _FILE = when_used(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
 _USAGE = when_used(r"(\d{1,15})\t(/.*)")
 _FAILED_TASK = when_used(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
@@ -92,6 +91,6 @@ def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, Statement]]:
     folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
-    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, Period(end_us - _FILLING, end_us)):
+    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, Period(end_us - DISK_FILLS, end_us)):
         if line.origin is Origin.SERVICE and "o space" not in line.words and (task := _FAILED_TASK.search(line.words)):
             yield from ((task[1], folder, line) for folder in folders if f"{folder}/" in line.words)

@@ -20,10 +20,10 @@ from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.phrases import clock
+from ha_report.incident.tolerances import STORAGE_ERROR_NOTICED
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_BEFORE = 600 * SECOND  # how long a service may take to notice, if no line shows its start
 _OF_FILE_SYSTEM = when_used(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
 _OF_DEVICE = when_used(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
 _LSBLK = when_used(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
@@ -48,7 +48,7 @@ def storage_faults(inquiry: Inquiry, reported: list[Event]) -> Iterator[Fault]:
     trouble = inquiry.trouble
     if trouble.period is None:
         return
-    begin_us = min(inquiry.worked_us or trouble.period.begin_us - _BEFORE, trouble.period.begin_us)
+    begin_us = min(inquiry.worked_us or trouble.period.begin_us - STORAGE_ERROR_NOTICED, trouble.period.begin_us)
     events = between(reported, begin_us, trouble.period.end_us + SECOND)
     own = [event for event in events if event.writer == inquiry.node]
     errors = [event for event in own if event.kind == "disk-error"]
@@ -70,7 +70,7 @@ def _hanging(
         each for each in events if each.kind == "drbd-suspended" and {each.reason, f"drbd {each.reason}"} & stack.keys()
     ]
     suspended = [each for each in states[-1:] if each.value not in ("0", "no")]
-    recent = between(events, (inquiry.trouble.time_us or 0) - _BEFORE, END_OF_TIME)
+    recent = between(events, (inquiry.trouble.time_us or 0) - STORAGE_ERROR_NOTICED, END_OF_TIME)
     tasks = (each for each in recent if each.kind == "task-blocked")
     blocked = [
         each for each in tasks if (match := _THREAD.fullmatch(each.reason or "")) and (match[1] or match[2]) in stack

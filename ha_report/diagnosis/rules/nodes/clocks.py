@@ -13,16 +13,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.members_left import joint_memberships
 from ha_report.incident.phrases import plural
+from ha_report.incident.tolerances import CLOCKS, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
-_LIMIT_S = 5.0  # with a larger difference, events in the logs of two nodes are in the wrong order
-_ERROR_S = 60.0
 _MINUTE_S, _HOUR_S = 60, 3600
-_SKEW = 2 * SECOND
 _PAIR = 2
 _LEAST = 2  # pairs of lines that must agree
-_NEAR = 3600 * SECOND
 
 
 def _measured_skew(incident: Incident) -> Iterator[Finding]:
@@ -31,7 +28,7 @@ def _measured_skew(incident: Incident) -> Iterator[Finding]:
     offsets = list(clocks.values())
     usual_s = sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
     for node, offset_s in clocks.items():
-        if abs(offset_s - usual_s) >= _LIMIT_S:
+        if abs(offset_s - usual_s) >= CLOCKS_DIFFER_S:
             yield _clock_finding(incident, node, offset_s - usual_s)
 
 
@@ -42,7 +39,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
         node=node.name,
     )
     return Finding(
-        severity="error" if abs(difference_s) >= _ERROR_S else "warning",
+        severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
         confidence="certain",
         title=Phrase(
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
@@ -84,8 +81,10 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
     for (dc, node), of_pair in differences.items():
         of_pair.sort()
         middle = (of_pair[(len(of_pair) - 1) // 2] + of_pair[len(of_pair) // 2]) / 2  # `statistics` is slow to load
-        is_ahead = min(of_pair) > _LIMIT_S * SECOND and min(differences.get((node, dc), [0])) <= 0  # or only slow
-        if len(of_pair) >= _LEAST and (middle < -_SKEW or is_ahead):
+        is_ahead = (
+            min(of_pair) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
+        )  # or only slow
+        if len(of_pair) >= _LEAST and (middle < -CLOCKS or is_ahead):
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
             yield Finding(
                 severity="warning",
@@ -121,7 +120,7 @@ def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
             yield from (
                 (first, second)
                 for first, second in zip(requested, events, strict=True)
-                if first.time_us and second.time_us and abs(second.time_us - first.time_us) < _NEAR
+                if first.time_us and second.time_us and abs(second.time_us - first.time_us) < LONGEST_OPERATION
             )
 
 

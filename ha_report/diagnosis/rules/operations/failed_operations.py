@@ -30,6 +30,7 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import failures, is_complete
 from ha_report.incident.operations.stale_failures import stale_failures
+from ha_report.incident.tolerances import CLOCKS, STOP_AFTER_DEMOTE
 from ha_report.translation import Phrase
 
 _OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
@@ -43,8 +44,6 @@ _STATES: dict[tuple[str, int | None], str] = {
     ("stop", OcfRc.RUNNING_PROMOTED): Phrase("the agent refuses to stop an instance that is promoted"),
 }
 _ON_FAIL = "Pacemaker Explained: on-fail; a failed stop means fencing, or block where there is none"
-_SOON = 60_000_000  # microseconds: a stop that fails this soon after a failed demote fails because of it
-_WHOLE_SECONDS = 2_000_000  # microseconds: snapshots have the start of an operation, in whole seconds
 
 
 def _of(*operations: str) -> Callable[[Failure], bool]:
@@ -89,7 +88,7 @@ def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
         and (
             failure.time_us is None
             or first.time_us is None
-            or -_WHOLE_SECONDS <= failure.time_us - first.time_us <= _SOON
+            or -CLOCKS <= failure.time_us - first.time_us <= STOP_AFTER_DEMOTE
         )
         and (failure.rc == OcfRc.RUNNING_PROMOTED or failure.operation == "demote")
     ]

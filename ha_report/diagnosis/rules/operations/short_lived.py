@@ -26,10 +26,10 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import listed
+from ha_report.incident.tolerances import START_SETTLED
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
-_SOON = 120 * SECOND  # after a start; a service that ran longer was really up
 _LEAST = 2  # short runs on one node
 _QUOTED = 4  # starts
 _ENDED = when_used(r"[Nn]o such process|not running|no longer|isn't running|is dead|not active|exited|terminated")
@@ -86,7 +86,7 @@ def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iter
             end_us = microseconds(operation.time) if operation.time else 0
             place = bisect_right(starts[failure.node], end_us, key=_time_us)
             start = starts[failure.node][place - 1] if place and end_us else None
-            if start and end_us - _time_us(start) <= _SOON and (start.node, start.time_us) not in used:
+            if start and end_us - _time_us(start) <= START_SETTLED and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
 

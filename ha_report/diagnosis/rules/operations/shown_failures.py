@@ -22,18 +22,18 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import lines_marking
+from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _LINES_OF_START = 400
-_USUAL_START = 20 * SECOND  # Pacemaker's default timeout of an operation
 
 
 @rule("start-pending", depth=Depth.STATE)
 def start_pending(incident: Incident) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(incident):
-        if length_us < _USUAL_START:
+        if length_us < DEFAULT_TIMEOUT:
             continue
         name, node = base_name(start.resource or ""), start.node or start.writer
         words = {"resource": name, "node": node, "seconds": length_us // SECOND}

@@ -28,14 +28,13 @@ from ha_report.incident.operations.failure_wording import answer_text, failure_t
 from ha_report.incident.operations.failures import failures, is_complete
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.phrases import some_of
+from ha_report.incident.tolerances import FAILURES_TOGETHER
 from ha_report.numerals import whole_number
-from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
 _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
-_TOGETHER = 60 * SECOND
 
 
 @rule("agent-killed")
@@ -313,10 +312,10 @@ def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]
     found = {}
     for failure in alike:
         now_us = failure.time_us or 0
-        while coming and (coming[0].time_us or 0) <= now_us + _TOGETHER:
+        while coming and (coming[0].time_us or 0) <= now_us + FAILURES_TOGETHER:
             inside.append(coming.popleft())
             near[inside[-1].resource] += 1
-        while (inside[0].time_us or 0) < now_us - _TOGETHER:
+        while (inside[0].time_us or 0) < now_us - FAILURES_TOGETHER:
             gone = inside.popleft().resource
             near[gone] -= 1
             if not near[gone]:

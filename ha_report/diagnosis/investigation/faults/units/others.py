@@ -24,6 +24,7 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_on
 from ha_report.incident.phrases import clock, some
 from ha_report.incident.system_facts import UnitSetting
+from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
 from ha_report.incident.trouble import Period
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -33,7 +34,6 @@ _UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"
 _FAILED = rf"({_UNIT}): Failed with result|Unit ({_UNIT}) entered failed|Job ({_UNIT})/start (?:timed out|failed with result '(?!dependency))"
 _BEGUN = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
 _DONE = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
-_TOGETHER, _UPGRADE, _LATER = 2 * SECOND, 120 * SECOND, 60 * SECOND
 _NOT_COMPARED = ("Description", "Documentation", "Environment", "WantedBy")
 _MOST_DIFFERENCES = 3
 
@@ -132,7 +132,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     waited = {name: line for name, line in pending.items() if name in after} or (
         {} if after and all("." in name for name in pending) else pending
     )
-    later = journal_of(inquiry.incident, case.node, Period(end_us, end_us + _LATER))
+    later = journal_of(inquiry.incident, case.node, Period(end_us, end_us + UNIT_AFTERMATH))
     own = first_match(
         rf"^Starting (?:{re.escape(case.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type or '')}\.)", later
     )
@@ -200,7 +200,11 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
     stop = said[1]
     if any(re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.own):
         return None  # it was restarted, and could not start
-    near = [line for line in case.journal if abs(line.time_us - stop.time_us) <= _TOGETHER and line not in case.own]
+    near = [
+        line
+        for line in case.journal
+        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.own
+    ]
     for names, pattern in (
         (_TIES, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
         (("Conflicts",), "^Start\\w+ {0}"),
@@ -216,7 +220,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
                 )
                 return case.fault(Bearing.PROVED, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
     for change in system_of(inquiry.incident, case.node).package_changes:
-        if abs((change.time_us or 0) - stop.time_us) <= _UPGRADE and trouble.speakers & {
+        if abs((change.time_us or 0) - stop.time_us) <= UPGRADE_STOPS_UNIT and trouble.speakers & {
             *re.split(r"[-\d.]+", change.package)
         }:
             words = {"package": change.package, "resource": inquiry.resource, "node": case.node}

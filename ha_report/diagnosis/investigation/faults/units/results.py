@@ -17,12 +17,11 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
 )
 from ha_report.diagnosis.investigation.leads import has_given_up
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import UNIT_EXITS_AT_ONCE
 from ha_report.translation import Phrase
 
 _FAILED = r"process exited, code=\w+,? status=(?!0\b)(\d+)"
 _CRASHES = ("SEGV", "ABRT", "BUS", "ILL", "FPE")
-_AT_ONCE = 5 * SECOND
 _PID_FILE = r"(?:Can't open PID file|PID file) (/\S+) .*\(yet\?\)|never wrote its PID file|New main PID \d+ does not"
 _SPAN = r"(\d+)\s*(ms|us|h|m|s|)[a-z]*"
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600, "ms": 0, "us": 0}
@@ -192,7 +191,7 @@ def ended_at_once(case: UnitInquiry) -> Fault | None:
         case.said(r"^(?:Start(?:ed|ing)|Finished) "),
         case.said(r": (?:Deactivated successfully|Succeeded)\."),
     )
-    if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= _AT_ONCE:
+    if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= UNIT_EXITS_AT_ONCE:
         return None
     stopping = case.said(r"^Stopping ")
     if case.messages or (stopping and stopping[1].source < ended[1].source) or ended[1].source < began[1].source:

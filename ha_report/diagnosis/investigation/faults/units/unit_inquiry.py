@@ -19,13 +19,13 @@ from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.incident.system_facts import UnitSetting
+from ha_report.incident.tolerances import UNIT_WORKED
 from ha_report.incident.trouble import Period
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 OF_SETTING, OF_RUN = "unit-setting", "unit-run"  # kinds of faults: one that follows the setting to any node, or not
-_RAN = 10 * SECOND  # a unit that stayed up so long worked with its settings
 _NEUTRAL = (
     (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),
     (r"WatchdogSec", "0"),
@@ -124,7 +124,7 @@ class UnitInquiry(NamedTuple):
         """Return when the last run began that came before the trouble and lasted: on a node, or with None on any."""
         until_us = self.inquiry.trouble.time_us or 0
         stays = stays_of(self.inquiry.incident, self.inquiry.resource)
-        lasting = (stay for stay in stays if min(stay.end_us or until_us, until_us) - stay.begin_us > _RAN)
+        lasting = (stay for stay in stays if min(stay.end_us or until_us, until_us) - stay.begin_us > UNIT_WORKED)
         return max((stay.begin_us for stay in lasting if node in (None, stay.node)), default=0)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
