@@ -202,4 +202,4 @@ def test_a_standby_counts_from_its_last_beginning(tmp_path):
     )
     (tmp_path / "messages").write_text(log)
     (tmp_path / "status.txt").write_text(status("Node blue: standby\nOnline: [ red ]", WEB.format("Started red")))
-    assert "blue has been in standby since 09:30:00" in diagnosed(tmp_path)[0].title
+    assert "blue has been in standby since some time between 08:10:00 and 09:30:00" in diagnosed(tmp_path)[0].title
