@@ -177,7 +177,8 @@ def _is_alike(one: Explanation, other: Explanation) -> bool:
         return one.trouble.node in other.cause.also_on or other.trouble.node in one.cause.also_on
     if one.known and other.known:
         return one.known.key == other.known.key
-    return one.known is other.known or one.trouble.rc == other.trouble.rc
+    have_no_reason = not (one.known or other.known or one.reason or other.reason)
+    return have_no_reason or one.trouble.rc == other.trouble.rc
 
 
 def _has_cause(explanation: Explanation) -> bool:

@@ -45,7 +45,7 @@ from ha_report.incident.configuration_lookups import (
 from ha_report.incident.constraints import LEFT_BY_MOVES, is_tied, ties
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import PROMOTED
-from ha_report.incident.phrases import listed
+from ha_report.incident.phrases import alternatives, listed
 from ha_report.incident.system_facts import Agent
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total
@@ -330,8 +330,10 @@ def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bo
 def _on_fail_block(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
-        resource, operation = blocks[0]
-        yield Fault("block", [row.source for _, row in blocks[:3]], resource=resource.id, operation=operation.name)
+        named = (Phrase("{operation} of {resource}", operation=row.name, resource=each.id) for each, row in blocks[:3])
+        yield Fault(
+            "block", [row.source for _, row in blocks[:3]], resource=blocks[0][0].id, operation=alternatives(named)
+        )
     elif operations:
         yield PASSED
 

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.explained_finding import Frame, also_relevant, investigated
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
@@ -213,22 +214,23 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
         "{writer} reports: {words}", writer=_writer(first, Phrase("The log")), words=first.message[:_LONGEST]
     )
     if len(complaints) > 1:
-        title = Phrase.counted(
+        counted = Phrase.counted(
             "{first}; {count} other error has no known cause",
             "{first}; {count} other errors have no known cause",
             len(complaints) - 1,
             first=title,
         )
+        title = counted if len(counted) <= LONGEST_HEADLINE else title
+    whole = Phrase("The message: {words}.", words=first.message[:_LONGEST].rstrip("."))
     others = (each.first for each in complaints[1:_QUOTED] if each.first.message != first.message)
     return Finding(
         severity="warning",
         confidence="possible",
         claim=Claim(depth=Depth.QUOTATION),
         title=title,
-        cause=Phrase(
-            "ha-report does not know what these messages mean for the cluster. They are quoted as the programs wrote them."
-        ),
+        cause=Phrase("ha-report does not know what these messages mean for the cluster."),
         parts=(
+            Part(Aspect.CAUSE, whole if len(title) > LONGEST_HEADLINE else ""),
             *(
                 also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(incident, [line.source]))
                 for line in others

@@ -10,6 +10,7 @@ from ha_report.diagnosis.told_facts import headline, ids_of
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode, episodes
 from ha_report.incident.finding import Claim, Finding
+from ha_report.incident.history.absences import Onset
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.node_trouble import trouble_of_episode
@@ -24,7 +25,12 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
     unclean = stops_under_pacemaker(incident)
     yield from (_out_of_order(incident, stop, losses) for stop, losses in unclean.items())
     for departure, episode in episodes(incident).items():
-        if departure.kind == "shutdown" and unclean.keys().isdisjoint(departure.proof):
+        # Pacemaker also logs a shutdown when it quits on the news of its own fencing.
+        if (
+            departure.kind == "shutdown"
+            and episode.onset is not Onset.LEFT
+            and unclean.keys().isdisjoint(departure.proof)
+        ):
             yield _shut(incident, episode)
 
 
