@@ -123,7 +123,8 @@ def _timeline(subject: Subject, steps: Sequence[Step]) -> Iterator[Block]:
 
 def _done(subject: Subject, steps: Sequence[Step]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
-    later = [step for step in steps if (step.time_us or 0) > (subject.onset_us or subject.end_us)]
+    first_failure_us = next((fact.time_us for fact in subject.of_kind(*_TRIGGERS)), None)
+    later = [step for step in steps if (step.time_us or 0) > (first_failure_us or subject.onset_us or subject.end_us)]
     last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _OF_RUNS}
     has_recovered = not any(fact.lasts for fact in subject.of_kind(*OUTAGES))
     for step in later:
@@ -144,6 +145,7 @@ def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statem
     certain = [fact for fact in troubles if fact.kind is not Kind.UNSEEN]
     links = [] if lasting(incident, Kind.ABSENT, Kind.SPLIT) else lasting(incident, Kind.LINK_DOWN)
     yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_OPEN_MATTERS)], None)
-    was_changed = any(step.facts[0].kind is Kind.CHANGED and subject.covers(step.time_us) for step in steps)
-    if (troubles or bans) and has_cause(finding) and not was_changed:
+    last_us = max((fact.span[1] for fact in subject.of_kind(Kind.FAILED)), default=subject.onset_us or 0)
+    was_changed = any(step.facts[0].kind is Kind.CHANGED and (step.time_us or 0) > last_us for step in steps)
+    if (troubles or bans or subject.report.state.flapping) and has_cause(finding) and not was_changed:
         yield UNKNOWN_REPAIR

@@ -25,11 +25,13 @@ def cause_blocks(subject: Subject) -> Iterator[Block]:
         yield from paragraph([Phrase("The records do not establish the cause.")])
         yield from _quotation(subject, "")
         return
+    others = _other_causes(subject, finding)[:MOST_OTHER_CAUSES]
+    earlier = [other for other in others if other.time and finding.time and other.time < finding.time]
+    yield from (block for other in earlier for block in paragraph(_stated(other)))
     yield from paragraph([*_stated(finding), *_details(subject, finding)])
     if not finding.claim.faulty:
         yield from _quotation(subject, without_clue(finding.title))
-    for other in _other_causes(subject, finding)[:MOST_OTHER_CAUSES]:
-        yield from paragraph(_stated(other))
+    yield from (block for other in others if other not in earlier for block in paragraph(_stated(other)))
 
 
 def as_sentence(title: str) -> str:

@@ -2,14 +2,16 @@
 
 from collections.abc import Sequence
 
-from ha_report.incident.changes.change import COMMAND, OF_CONFIGURATION
+from ha_report.incident.changes.change import CHANGED, COMMAND, OF_CONFIGURATION, OF_NODE
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.facts.at_the_end import lasting
-from ha_report.incident.facts.effects import FENCING_RESULTS
+from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
 from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.of_people import change_facts
 from ha_report.incident.finding import Aspect
 from ha_report.incident.story.step import Step
-from ha_report.incident.tolerances import BRIEF_OUTAGE
+from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.times import microseconds
 from reports.postmortem.subject import Subject
 
 _INTERNAL = (Kind.DC, Kind.BANNED, Kind.DEVICE_TRIED, Kind.UNSEEN)
@@ -22,8 +24,9 @@ def relevant_steps(subject: Subject, story: Sequence[Step]) -> list[Step]:
     own = {fact.id for fact in subject.facts}
     hidden = (*_INTERNAL, Kind.FENCING_REQUESTED) if subject.of_kind(*FENCING_RESULTS) else _INTERNAL
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
-    shown = [step for step in timed if step.facts[0].how != COMMAND]
+    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(subject, step)]
     own |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
+    own |= _repairs(subject)
     return [
         step
         for step in shown
@@ -46,7 +49,30 @@ def _triggers(subject: Subject, story: Sequence[Step]) -> list[Step]:
     return found
 
 
+def _is_half_joined(subject: Subject, step: Step) -> bool:
+    """Say whether a node's cluster failed as it came back: corosync can join while Pacemaker does not start."""
+    finding = subject.finding
+    if step.kind != "back" or finding is None or finding.time is None or finding.resource or finding.claim.over_us:
+        return False
+    return finding.node == step.node and microseconds(finding.time) >= (step.time_us or 0) - ROUNDING
+
+
+def _repairs(subject: Subject) -> set[str]:
+    """Return the ids of the edits and package changes during an outage that then ended; a mere new ctime is none."""
+    end_us = max((fact.span[1] for fact in subject.of_kind(*OUTAGES) if not fact.lasts), default=0)
+    return {
+        fact.id
+        for change, fact in change_facts(subject.incident).items()
+        if change.kind in OF_NODE
+        and change.effect != CHANGED
+        and subject.covers(change.time_us)
+        and change.time_us <= end_us
+    }
+
+
 def _concerns(subject: Subject, fact: Fact) -> bool:
+    if fact.kind is Kind.CHANGED and fact.how in OF_NODE:
+        return False
     if fact.resource:
         return not subject.resources.isdisjoint(primitives_in(subject.incident, fact.resource))
     return fact.kind is Kind.CHANGED or fact.kind in _OF_WHOLE_CLUSTER

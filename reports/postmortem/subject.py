@@ -49,8 +49,15 @@ class Subject:
         since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
         known = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
         causes = [fact_with_id(self.incident, fact.follows) for fact in known if fact.follows]
+        causes += [
+            failure for fact in known if fact.kind is Kind.DOWN and fact.lasts for failure in self._failures_in(fact)
+        ]
         facts = with_effects(self.incident, [*known, *causes])
         return [fact for fact in facts if fact.kind is Kind.FAILED or serves(self.incident, fact.resource or "")]
+
+    def _failures_in(self, outage: Fact) -> Iterator[Fact]:
+        failures = of_resource(self.incident, outage.resource or "", Kind.FAILED)
+        return (failure for failure in failures if order_of(failure) >= order_of(outage))
 
     def _explained(self) -> Iterator[Fact]:
         """Yield the facts that the findings name; for one that names none, the troubles at its time."""

@@ -301,3 +301,21 @@ def test_a_report_says_when_it_leaves_older_changes_out(read, monkeypatch, limit
     incident = read(RUNS, *log, files=inputs(*(saved(10 * epoch, epoch, port=80 + epoch) for epoch in (6, 7, 8))))
     notes = [note for note in build_report(incident, [], version="0").notes if note.startswith("Of ")]
     assert [note[: len(said)] for note in notes] == ([said] if said else [])
+
+
+@pytest.mark.parametrize(
+    ("after", "sentence"),
+    [
+        ("interval=0 timeout=5s", "root cut erp's stop timeout from 120 s to 5 s"),
+        ("interval=0 timeout=300", "root raised erp's stop timeout from 120 s to 300 s"),
+        (
+            "interval=9 timeout=5s",
+            "root set the operation stop interval=9 timeout=5s for erp (it was interval=0 timeout=120s)",
+        ),
+    ],
+)
+def test_a_timeout_that_alone_changed_is_told_as_such(after, sentence):
+    assert (
+        Change(0, "setting", "changed", "erp", "op stop", "interval=0 timeout=120s", after, user="root").what
+        == sentence
+    )

@@ -110,7 +110,9 @@ def _switch(change: Change) -> Phrase | None:
         return Phrase("{user|Someone} took {subject} out of maintenance mode", **words)
     if change.name == "meta target-role" and value == "stopped":
         return Phrase("{user|Someone} stopped {subject}", **words)
-    if change.name == "meta target-role" and (value == "started" or (change.before == "Stopped" and not value)):
+    if change.name == "meta target-role" and (
+        value == "started" or ((change.before or "").lower() == "stopped" and not value)
+    ):
         return Phrase("{user|Someone} told the cluster to start {subject}", **words)
     return None
 

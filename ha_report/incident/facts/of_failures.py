@@ -4,7 +4,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 
 from ha_report.incident.configuration_lookups import migration_threshold_of, primitives_in, resource_of
-from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.facts.model import Fact, Kind, lines, numbered
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
@@ -202,8 +202,15 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
                 node or None,
                 how=on.how,
                 follows=failure and failure.id,
-                sources=on.sources,
+                sources=lines(_announcement(incident, (resource, node), on), *on.sources),
             )
+
+
+def _announcement(incident: Incident, place: Place, ban: TimeOn) -> Event | None:
+    """Return the scheduler's line on a ban that has just begun: it says more than the fail count."""
+    time_us = ban.begin.latest_us or 0
+    near = between(_of_place(incident).get(place, []), time_us - ROUNDING, time_us + ONE_MOMENT)
+    return next((event for event in near if event.kind == "banned-by-failures"), None)
 
 
 def _fatal_node(incident: Incident, resource: str) -> str | None:
