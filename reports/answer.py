@@ -277,7 +277,8 @@ def source_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart
     """Yield for which time the answer holds, and whether it only follows from logs."""
     if state.time_us is None:
         return
-    time = TimeWord(state.time_us, dated=True)  # nobody knows how old a report is when it is read
+    # With its date, as nobody knows how old a report is when it is read.
+    time = TimeWord(state.confirmed_us or state.time_us, dated=True)
     if state.has_status:
         yield AnswerPart("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
     else:

@@ -116,7 +116,9 @@ def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:
     begin, end = incident.window_us
     names = {entry.node for entry in read if entry.node}
     nodes = sorted(names & {node.name for node in incident.nodes} or names)  # not the name of an archive
-    if not incident.event_rows:
+    if not incident.event_rows and any(entry.is_log and entry.first_time_us for entry in read):
+        yield Phrase("The logs contain no message that ha-report knows.")
+    elif not incident.event_rows:
         yield Phrase("The files contain no cluster messages.")
     elif end is not None:
         window = window_text((local(begin, incident.zone), local(end, incident.zone)))

@@ -1,7 +1,9 @@
 """Everything in a paste counts, in whatever order it was put together."""
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.times import instant
@@ -57,3 +59,31 @@ def test_a_cib_comes_before_the_text_of_pcs(tmp_path):
     cib = '<cib epoch="1"><configuration><resources><primitive id="web" class="lsb" type="web"/></resources></configuration></cib>'
     incident = read(write(tmp_path, {"cib.xml": cib, "pcs.txt": "Cluster Name: one\nCorosync Nodes:\n red\n"}))[0]
     assert next(configurations(incident)).source_format == "cib"
+
+
+def test_a_failure_on_a_remote_node_is_not_also_one_of_the_node_with_its_connection(tmp_path):
+    controller = "May  4 10:00:00 red pacemaker-controld[9]: notice:"
+    text = (
+        f"{controller} Result of start operation for web on far: error\n"
+        f"{controller} Transition 9 action 11 (web_start_0 on red): expected 'ok' but got 'error'\n"
+    )
+    assert [row.node for row in pasted(tmp_path, text).failed_operations] == ["far"]
+
+
+def shown(folder, files):
+    return " ".join(CliRunner().invoke(show, ["--timezone", "UTC", str(write(folder, files))]).output.split())
+
+
+@pytest.mark.parametrize(
+    ("line", "time"), [("May  4 10:00:00 red cron[7]: idle", "09:00:00"), (f"{RESULT}ok", "10:00:00")]
+)
+def test_the_answer_is_as_of_the_status_unless_the_state_changed_later(tmp_path, line, time):
+    assert f"of 2020-05-04 {time}" in shown(
+        tmp_path, {"status": status("09:00:00", "Stopped"), "messages": f"{line}\n"}
+    )
+
+
+def test_unknown_lines_of_a_cluster_are_not_denied(tmp_path):
+    assert "no message that ha-report knows" in shown(
+        tmp_path, {"log": "May  4 10:00:00 red crmd[9]: info: A new word\n"}
+    )

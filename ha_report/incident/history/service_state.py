@@ -75,6 +75,7 @@ class ServiceState(NamedTuple):
     in_maintenance: tuple[str, ...] = ()  # nodes
     stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
     is_fencing_down: bool = False  # each fence device has failed and is down
+    confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
 
     @property
     def has_trouble(self) -> bool:
@@ -95,6 +96,7 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
     hidden = hidden_resources(incident)
     return ServiceState(
         time_us=incident.window_us[1],
+        confirmed_us=_confirmed_us(incident),
         has_status=bool(statuses(incident)) or any(snapshot.format != "cib" for snapshot in incident.snapshots),
         members=members_of(incident),
         resources=len(names),
@@ -127,6 +129,18 @@ def down_resources(incident: Incident) -> frozenset[str]:
         if (is_down := is_down_now(incident, name))
         or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unwatched(incident, name))
     )
+
+
+def _confirmed_us(incident: Incident) -> int | None:
+    """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
+    printed = [status.time_us for status in statuses(incident) if not status.is_cib]
+    if not printed or None in printed:
+        return None
+    history = history_of(incident)
+    changes = [period.begin_us for name in history.periods for period in history.last(name).values()]
+    changes += [periods[-1].begin_us for periods in history.nodes.values() if periods]
+    changes += [spans[-1].begin_us for spans in history.modes.values() if spans]
+    return max(filter(None, [*printed, *changes]), default=None)
 
 
 def _in_maintenance(incident: Incident) -> tuple[str, ...]:

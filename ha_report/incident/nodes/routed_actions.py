@@ -19,7 +19,7 @@ _OF_RESULTS = ("action-confirmed", "action-failed")
 def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
     """Put the remote node into these lines, and into their records.  `ordered` are the events in order of time."""
     requests = [event for event in ordered if event.kind == "action-requested" and event.resource]
-    remotes = sorted({event.node for event in requests if event.node} & {event.resource for event in requests})
+    remotes = _remote_nodes(readings, requests)
     if not remotes:
         return
     asked, ended = (
@@ -38,6 +38,18 @@ def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
         for event in readings.events
     ]
     readings.records = [record._replace(node=nodes.get(record.source, record.node)) for record in readings.records]
+
+
+def _remote_nodes(readings: Readings, requests: list[Event]) -> list[str]:
+    """Return the nodes that are also resources, that a status lists as remote, or whose results another node logs."""
+    names = {event.node for event in requests} & {event.resource for event in requests}
+    names |= {
+        node.name for status in readings.snapshots for node in status.nodes if {"remote", "guest"} & {*node.roles}
+    }
+    members = {event.node for event in readings.events if event.kind in _OF_RESULTS}  # a host may have another name
+    results = (event for event in readings.events if event.kind == "operation-result" and event.writer in members)
+    names |= {event.node for event in results if event.node != event.writer}
+    return sorted(filter(None, names))
 
 
 def _remote_of(result: Event, remotes: list[str], asked: _Times, ended: _Times) -> str | None:

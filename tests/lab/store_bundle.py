@@ -1,0 +1,23 @@
+"""Packs the folder of a bundle without what describes the lab's host: python -m tests.lab.store_bundle FOLDER ARCHIVE."""
+
+import sys
+from pathlib import Path
+
+from tests.lab.truth.forms import MANIFEST
+from tests.lab.truth.store import manifest_of, without_status_changes, write_archive
+
+OF_THE_HOST = {"disks.txt", "sysinfo.txt", "sysstats.txt", "cores.txt"}
+
+
+def store(folder: Path, archive: Path) -> None:
+    found = (path for path in folder.glob("*/**/*") if path.is_file() and path.name not in OF_THE_HOST)
+    files = {str(path.relative_to(folder)): path.read_bytes() for path in found}
+    for name, content in files.items():
+        if name.endswith("/pacemaker.log"):
+            files[name] = "".join(without_status_changes(content.decode().splitlines(keepends=True))).encode()
+    files[MANIFEST] = manifest_of(files, (folder / MANIFEST).read_bytes())
+    write_archive(files, {name: (folder / name).stat().st_mtime for name in files}, archive)
+
+
+if __name__ == "__main__":
+    store(*map(Path, sys.argv[1:]))
