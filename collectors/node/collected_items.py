@@ -226,6 +226,7 @@ FILES = (
     Item("more_service_logs.txt", 'configured_logs "$work/service_logs.txt"', LOADS_UNITS, 15),
     Item("data_folders.txt", "data_folders | titled data-folders", LOADS_UNITS, 15),
     Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
+    Item("culprits.txt", "culprits | titled culprits", LOADS_UNITS, 20),
     Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),
 )
 # Added to paths.txt in a second session, once all nodes have named their paths.

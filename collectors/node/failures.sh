@@ -29,6 +29,7 @@ failed_output() {
 paths_of_failures() {
     failed_output | latest_paths
     troubles_of_services | latest_paths
+    last_words_of_units | latest_paths
     # While it was well, a service may have named the folders in which it works.
     [ ! -s "$work/service_logs.txt" ] || latest_paths <"$work/service_logs.txt" | while IFS= read -r used_path; do
         printf '?%s\n' "${used_path%/*}"
@@ -38,6 +39,17 @@ paths_of_failures() {
         while IFS= read -r relative_name; do
             parameter_paths | while IFS= read -r relative_to; do printf '?%s\n' "${relative_to%/}${relative_name#.}"; done
         done
+}
+
+# Prints the last complaints and stack frames in the journals of the units that failed.
+last_words_of_units() {
+    [ -d /run/systemd/system ] || return 0
+    note_failed_services
+    printf '%s\n' "${services-}" | head -n 200 | while read -r last_kind last_class last_type; do
+        case $last_kind:$last_class in agent:systemd | agent:service) ;; *) continue ;; esac
+        journalctl -q --no-pager -r -o cat --since "@$from" --unit="${last_type##* }" </dev/null 2>/dev/null | head -n 80 | tac |
+            matching '[Ee]rror\|ERROR\|FATAL\|[Ff]atal\|[Ff]ail\|not \|n.t \|nable to\|denied\|No s\|nvalid\|line [0-9]* [oi]\|File "/\(usr/local\|opt\|srv\)'
+    done
 }
 
 troubles_of_services() {

@@ -30,6 +30,7 @@ SCRIPTS = (
     "machine.sh",
     "service_files.sh",
     "service_config.sh",
+    "culprits.sh",
     "needs.sh",
     "needs_of_processes.sh",
     "needs_in_text.sh",

@@ -12,6 +12,7 @@ from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
+from ha_report.incident.addresses import is_address
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
@@ -128,7 +129,7 @@ def _title(draft: Finding, explanation: Explanation, frame: Frame) -> str:
         whole = Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
     if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
         return whole
-    if cause.row and not cause.row.restates and headline.source is None:
+    if is_address(explanation.trouble.failure) or (cause.row and not cause.row.restates and headline.source is None):
         return title
     return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
 

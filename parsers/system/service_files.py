@@ -10,6 +10,7 @@ _HEADING = "==> "
 _PROTECTED = " (not gathered: not every account may read it)"
 _COPIED = when_used(r"(?:^|/)((?:etc|var/lib/pgsql)/.+)")
 _COMMENT = when_used(r"^\s*//.*|\s#.*")
+_INVISIBLE = when_used(r"[\x00-\x08\x0b-\x1f\x7f-\xa0\xad\u2000-\u200f\u202f\u2060\u3000\ufeff]")
 _MOST_SETTINGS = 2000  # of one file; about the 64 kB that our own collector takes
 _ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t")
 
@@ -38,7 +39,7 @@ def configurations(lines: Sequence[str], file: str) -> SystemFacts:
     ]
     for path, heading, texts in _sections(lines):
         settings = (
-            ConfigLine(path, number, " ".join(text.split()), Source(file, heading + number))
+            ConfigLine(path, number, _visible(text), Source(file, heading + number))
             for number, text in enumerate(texts, 1)
             if text.strip() and not text.startswith("# ha-report: ")
         )
@@ -55,7 +56,7 @@ def copied_configuration(lines: Sequence[str], file: str) -> SystemFacts:
     copied = _COPIED.search(file)
     path, first = (f"/{copied[1]}", 1) if copied else (lines[title - 1].removeprefix("# ").strip(), title + 1)
     settings = [
-        (number, " ".join(_COMMENT.sub("", text).split()))
+        (number, _visible(_COMMENT.sub("", text)))
         for number, text in enumerate(lines[first - 1 :], first)
         if text.strip() and not text.lstrip().startswith(("#", ";"))
     ]
@@ -80,3 +81,8 @@ def data_folders(lines: Sequence[str], file: str) -> SystemFacts:
                     FolderEntries(path.rstrip("/"), int(found["count"]), found["mode"], owner, Source(file, number))
                 )
     return SystemFacts(folder_entries=tuple(rows))
+
+
+def _visible(text: str) -> str:
+    """Return a line with single spaces, and with the code of each character that an editor would not show."""
+    return " ".join(_INVISIBLE.sub(lambda found: f"<U+{ord(found[0]):04X}>", text).split())

@@ -22,7 +22,7 @@ CAUSES = {
     "pg-old-setting-new-edit": ("a request for memory was refused", "huge pages"),
     "postfix-vip-renumbered": ("ip of vip was changed to 192.168.200.55", "line 4 of /etc/postfix/main.cf"),
     "rsync-port-taken": ("its port 873 is already in use by rsync", "If it has a unit, disable that too"),
-    "slapd-schema": ("it has not started since /etc/ldap/schema/corp.schema was edited", "corp.schema"),
+    "slapd-schema": ("could not start", "corp.schema"),
     "squid-swap-dirs": ("/var/spool/squid/00 is missing", "the program itself advises: \"Run 'squid -z'"),
     "tomcat-keystore-password": ("IOException: keystore password was incorrect", "keystore password"),
 }

@@ -4,6 +4,7 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from ha_report.files.private_words import ON_FILES
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import COMMAND, FILE, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
@@ -19,7 +20,9 @@ from ha_report.translation import Phrase
 
 _MESSAGE = when_used(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
 _BEGUN = when_used(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
-_DONE = when_used(r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |: Deactivated|: Succeeded|: Failed with)")
+_DONE = when_used(
+    r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
+)
 _CRON = when_used(r"\(\S+\) CMD \((.+)\)")
 _SCRIPT = when_used(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
 _ROUTINE = when_used(
@@ -28,6 +31,7 @@ _ROUTINE = when_used(
 _TOOL = when_used(
     r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
 )
+_INSTALLING = 3 * SECOND  # the log of packages has only the beginning
 _NO_EDIT = when_used(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
 
 
@@ -54,20 +58,39 @@ def activities_before(incident: Incident, node: str, end_us: int) -> list[Activi
     found = [*map(_of_change, edits), *_logged(incident, node, end_us)]
     scripts = gathered_sections(incident, node, "culprits.txt")
     for each in found:
-        each.texts += [(line.text, Source(line.file, line.line)) for line in scripts.get(f"job {each.name}", ())]
+        each.texts += [
+            (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
+            for line in scripts.get(f"job {each.name}", ())
+        ]
     return sorted(found, key=lambda each: each.begin_us)
+
+
+def is_file_change(activity: Activity) -> bool:
+    """Say whether an activity is the change of one file."""
+    return activity.change is not None and activity.change.kind == FILE
+
+
+def was_running(activity: Activity, time_us: int) -> bool:
+    """Say whether an activity was under way in the second of a time."""
+    usual = _INSTALLING if activity.change and activity.change.kind == PACKAGE else SECOND
+    end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + usual)
+    return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 
 
 def _of_change(change: Change) -> Activity:
     name = posixpath.basename(change.subject)
     if change.kind == PACKAGE:
         clause = Phrase("the package {package} was changed", package=name)
+        if change.effect == "installed":
+            clause = Phrase("the package {package} was installed", package=name)
     elif change.kind == FILE:
         clause = (
             Phrase("{user} changed {name}", user=change.user, name=name)
             if change.user
             else Phrase("{name} was changed", name=name)
         )
+    elif name in ON_FILES and (target := (change.command or "").split()[-1]).startswith("/"):
+        clause = Phrase("{user} changed {name}", user=change.user, name=target)
     else:
         clause = Phrase("{user} ran {name}", user=change.user, name=name)
     text = change.command if change.kind == COMMAND else change.subject

@@ -49,8 +49,12 @@ def subjects_of(message: Message) -> list[str]:
         sockets = (path for path in message.paths if "sock" in path)
         return [*message.hosts, *map(str, (*message.addresses, *message.ports)), *sockets]
     places = {path for path, _ in message.lines}
-    others = [path for path in message.paths if path not in places and not is_program(path)]
-    return [*message.libraries, *others] or message.paths
+    others = [
+        path
+        for path in message.paths
+        if path not in places and not is_program(path) and not path.startswith("/usr/lib/python")
+    ]
+    return [*message.libraries, *others, *message.accounts] or message.paths
 
 
 def values_of(text: str) -> dict[str, str]:

@@ -170,6 +170,8 @@ def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: Statement) -> bool:
     """Say whether a lead is worth reading beside a row; beside a proved cause, only the service's own reason is."""
     if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > Origin.AGENT:
         return False
+    if known.row and known.row.error_class and known.said and known.said.origin is Origin.SERVICE:
+        return False  # that is the deciding line, and the others follow from it
     is_vague = lead.weight < Weight.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # another row knows it, and lost against this one

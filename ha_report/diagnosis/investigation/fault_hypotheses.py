@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 
 from ha_report.diagnosis.advice import Command, is_command
+from ha_report.diagnosis.investigation.before import onset_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
@@ -33,6 +34,7 @@ from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
+from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.operations.failures import failures_of_resource
 from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble, TroubleKind
@@ -58,7 +60,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
     inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classified, messages)), context)
-    faults = _faults(inquiry)
+    faults = [fault for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)]
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.bearing is Bearing.PROVED]
     others = [dict(_elsewhere(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
@@ -157,3 +159,15 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
                 yield Phrase(step.template, **{**step.words, "node": listed([first, *others])})
             else:
                 yield step
+
+
+def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
+    """Say whether a difference that no message proves is in a file that was changed after the first failure."""
+    status, failed_us = status_of(inquiry.incident, inquiry.node, fault.thing), inquiry.trouble.time_us
+    if (
+        fault.bearing is Bearing.PROVED
+        or fault.kind not in ("no-access", "other-content")
+        or not (status and failed_us)
+    ):
+        return False
+    return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)

@@ -55,6 +55,7 @@ _DETAILS = when_used(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | 
 _BELOW_WARNING = when_used(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
 _PASSED_ON = when_used(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_AT_PLACE = when_used(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
 _OF_TRACE = when_used(r"\++ ")  # set -x, as for trace_ra
 _OF_DMESG = when_used(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
@@ -179,7 +180,9 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         of_kernel = "kernel" if _OF_DMESG.match(text) else None
         is_logged = of_kernel or _OWN_TIME.match(text)
         header = incident.fields_of(text)
-        if (is_document and not (header.level or command or is_logged)) or (is_answer and not is_logged):
+        if (is_document and not (header.level or command or is_logged or _AT_PLACE.match(text))) or (
+            is_answer and not is_logged
+        ):
             continue
         clear = _clarity_of(header.program, text)
         if not header.message or clear is None:

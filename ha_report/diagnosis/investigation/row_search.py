@@ -115,7 +115,8 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
         if deciding and shape_of(deciding.words) not in unrelated
         else []
     )
-    return _in_lines(incident, trouble, [*whole, *(line for line in lines if line.speaker == "systemd")])
+    of_systemd = [line for line in lines if line.speaker == "systemd"]
+    return _best(filter(None, (_in_lines(incident, trouble, each) for each in (whole, of_systemd))))
 
 
 def _is_hearsay(found: FoundSymptom) -> bool:

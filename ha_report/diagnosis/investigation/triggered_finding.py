@@ -1,37 +1,55 @@
 """Tells the trigger of a failed operation in its finding: in the headline, among the changes, and as a step."""
 
+from collections.abc import Iterator
+
 from ha_report.diagnosis.advice import CLEAN_UP
+from ha_report.diagnosis.investigation.activities import is_file_change
+from ha_report.diagnosis.investigation.before import job_before
 from ha_report.diagnosis.investigation.endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE, fitted, with_occasion
+from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.triggers import Trigger, trigger_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.phrases import clock, shortened
+from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble
+from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.translation import Phrase
 
 
 def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Finding | None:
-    """Return a finding with what set its failure off; None if the files do not show that."""
+    """Return a finding with what set its failure off; None if the files do not show that, or it is the cause already."""
+    if any(each.is_chosen and each.basis == Basis.COINCIDENCE.value for each in finding.claim.tested):
+        return None
     said = next((part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words), "")
     trigger = trigger_of(incident, trouble, said, finding.claim.faulty)
-    if trigger is None or trigger.activity.name in finding.title.replace("/", " ").replace(",", " ").split():
+    if trigger is None or _is_told_by_cause(trigger, finding):
         return None
-    title = with_occasion(finding.title, trigger.activity.clause)
-    told = _part(incident, trigger, trouble)
+    coincidence = job_before(incident, trouble)
+    parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
+    parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
+    titles = (with_occasion(finding.title, occasion) for occasion in _occasions(trigger) if trigger.is_named)
     return finding._replace(
-        title=title if len(fitted(title)) <= LONGEST_HEADLINE else finding.title,
-        parts=(
-            *(
-                part
-                for part in finding.parts
-                if not (part.aspect is Aspect.OPEN and part.proof and trigger.activity.name in part.proof[0].text)
-            ),
-            told,
-        ),
+        title=next((title for title in titles if len(fitted(title)) <= LONGEST_HEADLINE), finding.title),
+        parts=(*parts, _part(incident, trigger, trouble)),
         remedy=_steps(incident, finding, trouble, trigger),
     )
+
+
+def _is_told_by_cause(trigger: Trigger, finding: Finding) -> bool:
+    """Say whether the trigger is only that the faulty thing changed, and no job is known to have done it."""
+    change = trigger.activity.change
+    return trigger.within is None and (change.subject if change else trigger.activity.name) == finding.claim.faulty
+
+
+def _occasions(trigger: Trigger) -> Iterator[str]:
+    """Yield the clauses for a headline, the fullest first."""
+    if trigger.within and is_file_change(trigger.activity):
+        yield Phrase("{user} changed {name}", user=trigger.within.name, name=trigger.activity.name)
+    if trigger.within:
+        yield trigger.within.clause
+    yield trigger.activity.clause
 
 
 def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
@@ -42,11 +60,11 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
         return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources))
     first = activity.texts[0][1]
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
-    if trigger.source not in (None, first):
+    if trigger.words and trigger.source != first:
         sentence = Phrase(
             "On {node}, {occasion} at {time}: {words}.",
             occasion=activity.clause,
-            words=shortened(trigger.words),
+            words=trigger.words,
             **words,
         )
     return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)))
@@ -54,15 +72,17 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
 
 def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger) -> tuple[str, ...]:
     """Return the steps with the one on the trigger: a job or a tool would do the same again."""
-    steps, words = finding.remedy, {"name": trigger.activity.name, "resource": trouble.resource, "node": trouble.node}
+    steps, actor = finding.remedy, trigger.within or trigger.activity
+    words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
     place = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
-    if trigger.activity.change:
-        step = Phrase("If that does not help, undo the change in which {occasion}.", occasion=trigger.activity.clause)
-        return steps if finding.confidence == "certain" or not place else (*steps[:place], step, *steps[place:])
     if was_ended_from_outside(incident, trouble) and not (finding.claim.faulty or "").startswith("/"):
         step = Phrase(
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )
-        return step, *steps[place:]
+        return steps if actor.change else (step, *steps[place:])
+    if finding.confidence in (OPEN_CAUSE, "possible") and trouble.operation != "stop":
+        return Phrase(
+            "On {node}, check what was done when {occasion}, and undo it.", occasion=next(_occasions(trigger)), **words
+        ), *steps
     step = Phrase("Check what {name} did on {node}, and keep it from doing so again on any node.", **words)
-    return *steps[:place], step, *steps[place:]
+    return steps if actor.change else (*steps[:place], step, *steps[place:])

@@ -8,14 +8,15 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.activities import Activity, activities_before
+from ha_report.diagnosis.investigation.activities import Activity, activities_before, is_file_change, was_running
 from ha_report.diagnosis.investigation.before import onset_of
 from ha_report.diagnosis.investigation.endings import service_end, was_ended_from_outside
-from ha_report.diagnosis.investigation.error_classes import class_row, classified, subjects_of
+from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, class_row, classified, subjects_of
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import COMMAND, FILE
+from ha_report.incident.changes.change import COMMAND, PACKAGE
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import OcfRc, Source, has_name
@@ -24,12 +25,18 @@ from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, sta
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.trouble import Trouble
+from ha_report.numerals import whole_number
 from ha_report.times import SECOND
+from ha_report.translation import Phrase
 
 _AT_ONCE = 2 * SECOND
 _ENDS = when_used(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
 _OF_SYSTEM = when_used(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
 _EDITS_ACCOUNT = when_used(r"usermod|userdel|groupmod|groupdel|gpasswd|deluser")
+_WRITES = when_used(
+    r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
+    r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
+)
 _HARMLESS_RUNS = 2  # after so many, the time alone does not connect a job with a failure
 
 
@@ -39,6 +46,8 @@ class Trigger(NamedTuple):
     activity: Activity
     words: str = ""
     source: Source | None = None
+    within: Activity | None = None  # the job or package of which it was a part
+    is_named: bool = True  # False: it changed a file of the service, but no message points to that
 
 
 class _Search(NamedTuple):
@@ -61,16 +70,22 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
         finders = [
             _holding_the_port,
             _naming_the_thing,
-            _running_at_the_edit,
             _editing_the_thing,
+            _running_at_the_edit,
             _typical_of_the_class,
         ]
         finders += [_ending_the_service] if not message.errors and trouble.rc == OcfRc.NOT_RUNNING else []
-        finders += [_changing_the_account, _replacing_the_release, _still_running]
+        finders += [
+            _changing_the_account,
+            _replacing_the_release,
+            _still_running,
+            _changing_its_data,
+            _changing_its_files,
+        ]
     for find in finders if search.activities else ():
         found = {each.activity.name: each for each in find(search)}
         if len(found) == 1:
-            return found.popitem()[1]
+            return _with_parent(search, found.popitem()[1])
     return None
 
 
@@ -87,14 +102,10 @@ def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
     return [each for each in found if since_us - since_us % SECOND <= each.begin_us <= onset_us]
 
 
-def _is_file(activity: Activity) -> bool:
-    return activity.change is not None and activity.change.kind == FILE
-
-
 def _texts(search: _Search) -> Iterator[Trigger]:
     """Yield what the commands and jobs are, run and logged; one that complains is more likely another victim."""
     for each in search.activities:
-        if not _is_file(each):
+        if not is_file_change(each):
             yield from (
                 Trigger(each, *text) for text in each.texts if text is each.texts[0] or not is_complaint(text[0])
             )
@@ -104,16 +115,11 @@ def _names_service(search: _Search, text: str) -> bool:
     return not search.trouble.speakers.isdisjoint((*re.findall(r"[a-z]+", text.lower()), *text.split()))
 
 
-def _was_running(activity: Activity, time_us: int) -> bool:
-    end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + SECOND)
-    return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
-
-
 def _ending_the_service(search: _Search) -> Iterator[Trigger]:
     end, period = service_end(search.incident, search.trouble), search.trouble.period
     for each in _texts(search) if period else ():
         is_near = (
-            _was_running(each.activity, end.time_us) if end else period and each.activity.begin_us >= period.begin_us
+            was_running(each.activity, end.time_us) if end else period and each.activity.begin_us >= period.begin_us
         )
         if is_near and _ENDS.search(each.words) and _names_service(search, each.words):
             yield each
@@ -125,7 +131,7 @@ def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
         if (
             end
             and end.time_us - each.begin_us <= _AT_ONCE
-            and _was_running(each, end.time_us)
+            and was_running(each, end.time_us)
             and _is_rare(search, each)
         ):
             yield Trigger(each)
@@ -133,7 +139,9 @@ def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
 
 def _is_rare(search: _Search, activity: Activity) -> bool:
     """Say whether a command or job has not run time and again without harm."""
-    return not _is_file(activity) and sum(each.name == activity.name for each in search.activities) <= _HARMLESS_RUNS
+    return (
+        not is_file_change(activity) and sum(each.name == activity.name for each in search.activities) <= _HARMLESS_RUNS
+    )
 
 
 def _holding_the_port(search: _Search) -> Iterator[Trigger]:
@@ -158,28 +166,39 @@ def _naming_the_thing(search: _Search) -> Iterator[Trigger]:
     for thing in (thing for thing in search.things if thing.removesuffix(".service") not in search.trouble.speakers):
         edited_us = _edited_us(search, thing)
         for each in _texts(search):
-            if _is_about(each.words, thing) and (edited_us is None or _was_running(each.activity, edited_us)):
+            if _is_about(each.words, thing) and (
+                was_running(each.activity, edited_us) if edited_us else _may_write(search, each)
+            ):
                 yield each
 
 
 def _edited_us(search: _Search, thing: str) -> int | None:
+    """Return when a thing was changed, unless an attempt to repair it has overwritten that time."""
+    changed_us = _changed_us(search, thing)
+    return changed_us if changed_us and changed_us <= (search.trouble.time_us or 0) else None
+
+
+def _changed_us(search: _Search, thing: str) -> int | None:
     """Return when a file or its mode was last changed, if that can be the fault."""
     status = status_of(search.incident, search.node, thing)
     if status is None or search.message.errors & {Error.NO_SPACE, Error.LOCKED, Error.READ_ONLY}:
         return None
+    if not status.exists:  # its directory was written when it went away
+        folder = status_of(search.incident, search.node, posixpath.dirname(thing))
+        is_own = folder is not None and not _OF_SYSTEM.fullmatch(folder.path)
+        return folder.modified_us if folder and is_own else None
     return status.changed_us if status.kind == "file" or status.changed_us != status.modified_us else None
 
 
 def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
-    if any(each.activity.change and each.activity.change.user for each in _editing_the_thing(search)):
-        return
-    for edited_us in filter(None, (_edited_us(search, thing) for thing in search.things)):
-        running = (each for each in search.activities if _was_running(each, edited_us) and _is_rare(search, each))
-        yield from (Trigger(each) for each in running if each.end_us or not each.is_job)
+    for thing in search.things:
+        edited_us = _edited_us(search, thing)
+        if edited_us and (activity := _only_one_running(search, edited_us)):
+            yield Trigger(activity, Phrase("{path} changed in that second", path=thing))
 
 
 def _editing_the_thing(search: _Search) -> Iterator[Trigger]:
-    for each in filter(_is_file, search.activities):
+    for each in filter(is_file_change, search.activities):
         if (
             each.change
             and each.change.subject in search.things
@@ -223,3 +242,52 @@ def _still_running(search: _Search) -> Iterator[Trigger]:
     for each in _texts(search) if is_waiting else ():
         if each.activity.is_job and each.activity.end_us is None and _names_service(search, each.words):
             yield each
+
+
+def _may_write(search: _Search, trigger: Trigger) -> bool:
+    """Say whether a text tells of a change; to fill a directory or hold a lock, it is enough to use it."""
+    is_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
+    is_package = trigger.activity.change is not None and trigger.activity.change.kind == PACKAGE
+    return is_by_use or is_package or _WRITES.search(trigger.words) is not None
+
+
+def _only_one_running(search: _Search, time_us: int, besides: Activity | None = None) -> Activity | None:
+    """Return the one command, package or finished job that was under way at a time."""
+    running = (each for each in search.activities if was_running(each, time_us) and (each.end_us or not each.is_job))
+    found = {each.name: each for each in running if _is_rare(search, each) and each.name != (besides and besides.name)}
+    return found.popitem()[1] if len(found) == 1 else None
+
+
+def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
+    """Return a trigger with what was under way when a file changed, a tool ran or a package started a unit."""
+    own = trigger.activity
+    if own.change and (own.change.user or not is_file_change(own)):
+        return trigger
+    parent = _only_one_running(search, own.begin_us, own)
+    is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
+    return trigger._replace(within=parent) if is_package or not own.is_job else trigger
+
+
+def _changing_its_data(search: _Search) -> Iterator[Trigger]:
+    """Yield what ran when the data of a service changed on a node where the service was not running."""
+    if not search.message.errors <= {Error.MISSING, Error.DENIED} or any(map(has_fixed_content, search.message.paths)):
+        return
+    stays = [stay for stay in stays_of(search.incident, search.trouble.resource or "") if stay.node == search.node]
+    for line in gathered_sections(search.incident, search.node, "culprits.txt").get("changed", ()):
+        second, _, folder = line.text.partition("\t")
+        time_us = (whole_number(second) or 0) * SECOND
+        is_idle = not any(stay.begin_us - _AT_ONCE <= time_us <= (stay.end_us or time_us) for stay in stays)
+        is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
+        if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
+            words = Phrase("files in {folder} changed in that second", folder=folder)
+            yield Trigger(job, words, Source(line.file, line.line), is_named=bool(search.message.words))
+
+
+def _changing_its_files(search: _Search) -> Iterator[Trigger]:
+    """Yield the files of the service that a job or a package changed, if the message leaves open what is wrong."""
+    if search.things or not search.message.errors <= {*OF_CONTENT}:
+        return
+    for each in filter(is_file_change, search.activities):
+        is_own = each.change and not each.change.user and _names_service(search, each.change.subject)
+        if is_own and _only_one_running(search, each.begin_us):
+            yield Trigger(each, is_named=bool(search.message.errors))

@@ -28,7 +28,7 @@ _STEPS = {
     Clarity.REASON: when_used(
         r"no such (?!process)|\bnot found|(?:can(?:no|')t|could ?n[o']t|unable to) find|(?:does|do|did) ?n[o']t (?:exist|match|contain)"
         r"|\bno (?:valid|suitable|usable|active|interface|device|route|space|room|key)\b|\bmissing\b|refused|denied|forbidden|unauthori[sz]ed"
-        r"|not (?:be )?(?:authori[sz]ed|permitted|allowed|supported|available|implemented|configured|installed|accessible|executable|writable|mounted|defined|enough|unique|in sync)"
+        r"|not (?:be )?(?:authori[sz]ed|permitted|allowed|supported|available|implemented|configured|installed|accessible|executable|readable|writable|mounted|defined|enough|unique|in sync)"
         r"|not a (?:valid|mount|directory|block)|permission|authkey|already|in use\b|\bbusy\b|duplicate|conflict|mismatch|\bdiffers?\b|inconsisten"
         r"|incompatible|unsupported|too (?:old|new|many|few|long|short|big|large|small|slow)|invalid|illegal|malformed|syntax error|pars(?:e|er|ing) error"
         r"|unknown (?!error)|unrecogni[sz]ed|wrong\b|incorrect|\bmust (?:be|not|have)\b|\bshould (?:be|have)\b|\brequires?\b|needs? to be|\bfull\b(?! list)"

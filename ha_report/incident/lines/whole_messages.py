@@ -20,6 +20,8 @@ _EXCEPTION = when_used(
     r"(?:#011|\s)*(?:Caused by: |Exception in thread \"[^\"]*\" )?(?:[a-z_][\w$]*\.)*(?P<words>(?:[A-Z][\w$]*)?(?:Error|Exception)(?:: .*|$))"
     r"|\S+:\d+:in [`'][^']*': (?P<of_ruby>.* \([A-Z][\w:]*\))$"
 )
+_OF_CODE = when_used(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
+_PYTHON_FILE = when_used(r'File "(/[^"]+)"')
 _ADDITION = when_used(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
 _SENTENCE_END = when_used(r"(?<=[.!?;]) +(?=[A-Z])")
 _ADVICE = when_used(
@@ -75,7 +77,7 @@ def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, 
 
 def _read(places: range, messages: Sequence[str]) -> Whole:
     if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
-        return Whole(places, places[-1], clause_of(messages[-1]), is_exception=True)
+        return Whole(places, places[-1], clause_of(messages[-1]) + _faulty_module(messages), is_exception=True)
     matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
     exceptions = [(place, found["words"] or found["of_ruby"]) for place, found in matches if found]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
@@ -114,3 +116,9 @@ def _continuation(words: str, message: str) -> str:
     if words.endswith(":"):
         return f" {rest}"
     return f": {rest}" if is_general(rest) else f" {message.strip()}"
+
+
+def _faulty_module(traceback: Sequence[str]) -> str:
+    """Return " [FILE]" for a Python traceback whose exception is a mistake in the code of its last frame."""
+    files = [found[1] for line in traceback if (found := _PYTHON_FILE.search(line))]
+    return f" [{files[-1]}]" if files and _OF_CODE.match(traceback[-1]) else ""

@@ -17,8 +17,10 @@ from ha_report.diagnosis.investigation.faults.settings import SHARED_FOLDERS, se
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration import FileSystem
+from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
@@ -158,6 +160,8 @@ def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     gap = first_missing(inquiry.incident, inquiry.node, path)
     if gap is None:
         return None
+    if link := _dangling_link(inquiry, gap.path, bearing):
+        return link
     found = path_on_peer(inquiry, gap.path)
     is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (bearing is Bearing.PROVED or not is_volatile(path))):
@@ -286,11 +290,32 @@ def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
     """Return the step for an error of which the facts show no more; `files` are those of the service's configuration."""
     message = classified(error)
     words = {"node": node}
-    paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
+    paths = [
+        path
+        for path in message.paths
+        if has_fixed_content(path) and not is_program(path) and "/usr/lib/python" not in path
+    ]
     if len(paths) == 1 and message.errors == {Error.MISSING}:
         return Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node)
     if paths and Error.EXHAUSTED not in message.errors:
         return Phrase("On {node}, correct what the message reports about {paths}.", paths=listed(paths), **words)
+    if message.errors == {Error.MISSING}:
+        return Phrase("On {node}, restore what the message reports as missing.", **words)
     if files:
         return Phrase("On {node}, look in {paths} for the setting behind the message.", paths=listed(files), **words)
     return Phrase("On {node}, correct the setting or file behind the message.", **words)
+
+
+def _dangling_link(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return that a path which seems to be missing is a symbolic link without a target."""
+    for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("links", ()):
+        link, _, target = line.text.partition("\t")
+        if link == path:
+            words = {"path": path, "target": target, "node": inquiry.node}
+            fact = Phrase("On {node}, {path} is a link to {target}, which does not exist.", **words)
+            step = Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words)
+            title = Phrase("the target of the link {path} is missing", **words)
+            return Fault(
+                bearing, path, title, (inquiry.fact(fact, Source(line.file, line.line)),), (step,), kind="no-path"
+            )
+    return None

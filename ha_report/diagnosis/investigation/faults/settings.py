@@ -16,6 +16,7 @@ from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import has_name
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
+from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failures import failures, failures_of_resource
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import clock, shortened
@@ -31,6 +32,7 @@ _MOST_LINES = 3  # that are quoted
 _WORD = when_used(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
 _QUOTED = when_used(r"[\"'`]([\w./-]{3,80})[\"'`]")
+_LEFT_OVER = when_used(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
 _LINE_NUMBER = when_used(r"(?i)\bline:? (\d{1,6})\b")
 _UNKNOWN = when_used(
     r"(?i)\b(?:unknown|unrecogni[sz]ed) (?:config\w* )?(?:field|option|directive|keyword|parameter|setting)\W{1,3}([\w.-]*\w)[\"'`]"
@@ -216,6 +218,9 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
     """Return the line of a configuration file that a message names."""
     if not has_fixed_content(path) or is_below(path, *_OF_PROGRAMS) or path.endswith(_SCRIPTS):
         return None
+    if _LEFT_OVER.search(path):
+        step = Phrase("Move {path} out of its directory on {node}.", path=path, node=inquiry.node)
+        return Fault(Bearing.NAMED, path, Phrase("it reads the leftover copy {path}", path=path), (), (step,))
     file = config_files(inquiry.incident, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.incident, inquiry.node, path)
@@ -223,9 +228,11 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )
-        return Fault(
-            Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(number), path=path))
-        )
+        fix = inquiry.here(step, repairs.SHOW_LINE.given(line=str(number), path=path))
+        if Error.SYNTAX in message.errors and unit_name(inquiry.trouble.agent):
+            title = Phrase("it rejects line {line} of {path}", line=number, path=path)
+            return Fault(Bearing.NAMED, path, title, (), fix, only_locates=True)
+        return Fault(Bearing.NAMED, path, "", (), fix)
     step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_words(line))
     title = Phrase('it rejects line {line} of {path}, "{text}"', **_words(line))
     if unknown := _UNKNOWN.search(message.words):

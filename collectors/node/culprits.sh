@@ -1,0 +1,119 @@
+#!/bin/sh
+# Prints what can name the culprit of a failed resource: what fills a file system, who holds a lock, links without a
+# target, and what the jobs of the window act on.  A part of the program that runs on a cluster node; see node.sh.  It uses
+# service_files.sh, failures.sh, changes.sh, paths.sh, machine.sh and rights.sh.
+
+: "${from:=0}" "${to:=0}" "${services=}"
+
+# The slowest part is last, so that the time limit cuts off nothing else.
+culprits() {
+    note_failed_services
+    [ -n "$services" ] || return 0
+    note_mounts
+    { parameter_paths; paths_of_failures; configured_paths; } | head -n 200 | dangling_links | sort -u | culprit_section links
+    printf '%s\n' "$services" | data_paths | sort -u | head -n 10 | changed_data | culprit_section changed
+    culprit_names=" $(names_in_cib)"
+    { commands_of_units; commands_of_cron; } | while read -r culprit_job culprit_command; do
+        what_it_acts_on "$culprit_command" </dev/null | culprit_section "job $culprit_job"
+    done
+    held_locks </proc/locks | culprit_section locks
+    df -P -l -k | largest_of_full space -k
+    df -P -l -i | largest_of_full inodes --inodes
+    return 0
+} 2>/dev/null
+
+# Passes standard input on, unless it is empty, below the heading $1.
+culprit_section() {
+    IFS= read -r culprit_first || return 0
+    printf '==> %s\n%s\n' "$1" "$culprit_first"
+    cat
+}
+
+# Prints "PID PROGRAM PATH" for the lines of /proc/locks on standard input.
+held_locks() {
+    head -n 200 | while read -r _ _ _ _ lock_pid lock_file _; do
+        case $lock_pid in '' | *[!0-9]*) continue ;; esac
+        read -r lock_program <"/proc/$lock_pid/comm" || continue
+        stat -L -c '%i %n' "/proc/$lock_pid/fd/"* | while read -r lock_inode lock_link; do
+            [ "$lock_inode" != "${lock_file##*:}" ] || printf '%s %s %s\n' "$lock_pid" "${lock_program%% *}" "$(readlink "$lock_link")"
+        done
+    done | sort -u
+}
+
+# Prints "LINK<tab>TARGET" for each link without a target on the way to the paths on standard input.
+dangling_links() {
+    while IFS= read -r dangling; do
+        dangling=${dangling#\?}
+        case $dangling in /*) ! is_remote "$dangling" || continue ;; *) continue ;; esac
+        while [ -n "$dangling" ] && [ ! -e "$dangling" ]; do
+            [ ! -h "$dangling" ] || printf '%s\t%s\n' "$dangling" "$(readlink "$dangling")"
+            dangling=${dangling%/*}
+        done
+    done
+}
+
+# Prints "SECOND<tab>FOLDER" for each second of the window in which an entry below a folder on standard input changed.
+changed_data() {
+    have find || return 0
+    while IFS= read -r changed_folder; do
+        case $changed_folder in /?*/?*) ! is_remote "$changed_folder" || continue ;; *) continue ;; esac
+        find "$changed_folder" -xdev -maxdepth 5 -printf '%C@\n' | head -n 5000 | cut -d . -f 1 | sort -rnu | head -n 20 |
+            while read -r changed_second; do
+                [ "$changed_second" -lt "$from" ] || printf '%s\t%s\n' "$changed_second" "$changed_folder"
+            done
+    done
+}
+
+# Prints "UNIT COMMAND" for the one-shot units that started in the window.
+commands_of_units() {
+    [ -d /run/systemd/system ] || return 0
+    journalctl -q --no-pager -r -o cat --since "@$from" --until "@$((to + 1))" _PID=1 | head -n 2000 |
+        matching '^Starting [A-Za-z0-9][^ ]*\.service ' | cut -d ' ' -f 2 | sort -u | head -n 60 | while read -r started_unit; do
+        case $started_unit in systemd-* | user@* | user-runtime-dir@* | modprobe@*) continue ;; esac
+        started_shown=$(unit_properties "$started_unit" Type ExecStart | tr '\n' ' ')
+        case $started_shown in *Type=oneshot*) printf '%s %s\n' "$started_unit" "$started_shown" ;; esac
+    done
+}
+
+# Prints "NAME PATH" for the site's scripts that cron ran in the window.
+commands_of_cron() {
+    jobs_that_ran | matching ' CMD (' | paths_among '' | sort -u | head -n 20 | while IFS= read -r cron_script; do
+        printf '%s %s\n' "${cron_script##*/}" "$cron_script"
+    done
+}
+
+# Prints in one line the words of the command $1 and of its scripts that cannot be secrets: well-known commands that change
+# something, names in the CIB, and paths as far as they exist.
+what_it_acts_on() {
+    acted_on=$({ printf '%s\n' "$1"; printf '%s\n' "$1" | paths_among '' | sort -u | head -n 5 | texts_of_scripts; } |
+        tr -cs 'A-Za-z0-9._@/-' '\n' | sort -u | head -n 1000 | while IFS= read -r acted_word; do
+        case $acted_word in
+        rm | mv | cp | ln | sed | tee | dd | gzip | xz | chmod | chown | chgrp | setfacl | truncate | fallocate | rsync | flock | \
+            -delete | kill | pkill | killall | stop | restart | -STOP | iptables | nft | sysctl | mysql | psql) printf '%s ' "$acted_word" ;;
+        /bin/* | /usr/bin/* | /dev/* | //*) ;;
+        /*) ! is_remote "$acted_word" || continue
+            while [ -n "$acted_word" ] && [ ! -e "$acted_word" ]; do acted_word=${acted_word%/*}; done
+            [ -z "$acted_word" ] || printf '%s ' "$acted_word" ;;
+        ?*) case ${culprit_names-} in *" ${acted_word%.service} "*) printf '%s ' "$acted_word" ;; esac ;;
+        esac
+    done)
+    [ -z "$acted_on" ] || printf '%s\n' "${acted_on% }"
+}
+
+# Prints the scripts among the paths on standard input, without their comments.
+texts_of_scripts() {
+    while IFS= read -r script_path; do
+        if is_remote "$script_path" || [ ! -f "$script_path" ]; then continue; fi
+        # shellcheck disable=SC2030,SC2034  # nothing is noted as left out
+        (work='' && [ "$(read_file "$script_path" head -c 2)" = '#!' ] && read_file "$script_path" head -c 16384) </dev/null |
+            cut -d '#' -f 1
+    done
+}
+
+# Prints the largest folders of the nearly full file systems in the output of df; $1 names what du counts with the option $2.
+largest_of_full() {
+    while read -r _ _ _ _ full_share full_mount; do
+        case $full_share:$full_mount in *:/snap/* | *:/var/lib/snapd/*) continue ;; 9[5-9]%:/* | 100%:/*) ;; *) continue ;; esac
+        du -x -d 4 "$2" "$full_mount" | sort -rn | head -n 8 | culprit_section "$1 $full_mount"
+    done
+}
