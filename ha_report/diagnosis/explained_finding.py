@@ -28,6 +28,7 @@ from ha_report.incident.service_names import is_one_of
 from ha_report.incident.system_facts import ConfigFile
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
+from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.translation import Phrase
 
 _MOST_OTHER_FAULTS = 3  # sentences on them
@@ -129,7 +130,9 @@ def _title(draft: Finding, explanation: Explanation, frame: Frame) -> str:
         whole = Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
     if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
         return whole
-    if is_address(explanation.trouble.failure) or (cause.row and not cause.row.restates and headline.source is None):
+    if is_address(explanation.trouble.failure) or (
+        cause.row and not cause.row.restates and (headline.source is None or cause.confidence != OPEN_CAUSE)
+    ):
         return title
     return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
 

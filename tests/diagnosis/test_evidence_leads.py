@@ -2,7 +2,10 @@
 
 import pytest
 
+from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.investigation.faults import parameters
 from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
+from ha_report.incident.changes.change import Change
 from parsers.system.service_files import configurations
 from tests.rules.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result
 
@@ -132,3 +135,37 @@ def test_an_orderly_stop_outweighs_the_errors_before_it(opened):
 def test_an_invisible_character_in_a_configuration_is_shown():
     [file] = configurations(["==> /etc/a.conf", "port\u00a0= 1", ""], "f").config_files
     assert file.lines[0].text == "port<U+00A0>= 1"
+
+
+def test_whoever_changed_the_faulty_file_is_named(opened):
+    typed = line(10, "sudo[5]:  ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/vi /etc/books/a.conf")
+    log = typed + exits("syntax error in /etc/books/a.conf line 3")
+    assert "after ann changed a.conf" in first_of(opened(log, paths_txt=edited("/etc/books/a.conf"))).title
+
+
+def test_a_server_that_was_stopped_is_the_trigger_of_a_refused_connection(opened):
+    log = line(5, "systemd[1]: Stopping rates.service - Rates...") + exits("127.0.0.1:81: Connection refused")
+    assert "after rates.service was stopped" in first_of(opened(log)).title
+
+
+def test_a_suspended_process_explains_a_timeout(opened):
+    listing = "    PID TTY      STAT   TIME COMMAND\n      7 ?        T      0:00 /opt/books/ledgerd\n"
+    assert "ledgerd is suspended" in first_of(opened(result(30, "stop", "Timed Out"), ps_txt=listing)).title
+
+
+@pytest.mark.parametrize(("took_s", "is_cause"), [(9, True), (2, False)])
+def test_a_timeout_below_the_earlier_duration_is_the_cause(opened, monkeypatch, took_s, is_cause):
+    change = Change(SECOND_10 * 10**6, "setting", "changed", "books", "op start", "timeout=60s", "timeout=5s")
+    monkeypatch.setattr(parameters, "changes_of", lambda _incident: (change,))
+    begun = line(50 - took_s, "pacemaker-execd[8]:  info: executing - rsc:books action:start call_id:6", minute=4)
+    log = begun + result(50, "start", "ok", minute=4) + result(0, "stop", "ok") + result(30, "start", "Timed Out")
+    assert ("timeout was lowered from 60 s to 5 s" in first_of(opened(log)).title) == is_cause
+
+
+def test_nothing_is_left_to_stop_on_a_node_that_has_booted(opened):
+    log = line(29, "Filesystem(disk)[7]: ERROR: umount: /srv/books: target is busy") + result(
+        30, "stop", "error"
+    ).replace("books", "disk")
+    with opened(log + line(0, "kernel: Linux version 6.1.0-13-amd64 (a@b) (gcc 12) #1 SMP", minute=7)) as incident:
+        finding = next(each for each in findings_of(incident) if each.resource == "disk")
+    assert "node02 has booted since" in " ".join(finding.remedy)

@@ -63,7 +63,7 @@ def test_a_setting_is_found_by_the_words_of_its_name(tmp_path):
 
 def test_without_such_a_line_the_step_names_the_configuration(tmp_path):
     finding = first_finding(tmp_path, "licence has expired", "a 1", "a 1")
-    assert finding.remedy[0] == 'On blue, look in /etc/shop/shop.conf for the setting behind "licence has expired".'
+    assert finding.remedy[0] == "On blue, look in /etc/shop/shop.conf for the setting behind the message."
 
 
 def findings_on(folder, *results):
@@ -131,15 +131,10 @@ def test_new_siblings_of_a_rejected_file_are_told_and_old_ones_are_not(tmp_path)
     assert "old.conf" not in cause
 
 
-@pytest.mark.parametrize(
-    ("reason", "other_minutes", "is_named"),
-    [("giving up", -90, True), ("giving up", 40, False), ("licence has expired", -90, False)],
-)
-def test_an_edit_leads_only_if_it_is_the_only_one_and_no_message_has_a_reason(
-    tmp_path, reason, other_minutes, is_named
-):
-    finding = on_one_node(tmp_path, restarted(reason), **configured(shop=("a 1", 30), more=("b 1", other_minutes)))
-    assert ("was edited" in finding.title) is is_named
+def test_an_edit_that_no_message_names_is_checked_first_but_is_no_cause(tmp_path):
+    finding = on_one_node(tmp_path, restarted("giving up"), **configured(shop=("a 1", 30), more=("b 1", -90)))
+    assert "shop.conf" not in finding.title
+    assert "shop.conf" in finding.remedy[0]
 
 
 @pytest.mark.parametrize(

@@ -54,6 +54,10 @@ def memory(available):
 
 def facts(test, subject, chance):
     """Return files that agree with the claim of a test, and files that contradict it."""
+    if test == "parameter_unset":
+        return {}, {
+            "crm_configure.txt": f"node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {subject}=a\n"
+        }
     if test == "port_taken":
         head = "Netid State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\n"
         row = 'tcp LISTEN 0 0 0.0.0.0:{} 0.0.0.0:* users:(("other",pid=7,fd=3))\n'

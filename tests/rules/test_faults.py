@@ -111,10 +111,12 @@ def test_in_unknown_words_the_same_difference_is_only_likely(examine):
     assert (finding.title.endswith(title), finding.confidence) == (True, "likely")
 
 
-def test_a_difference_that_no_message_names_is_only_possible(examine):
+def test_a_difference_that_no_message_names_is_told_but_is_no_cause(examine):
     _, files, title, _ = FAULTS["missing file"]
     finding = examine("start aborted", "key=/etc/tally/seal.key", **files)
-    assert (finding.title.endswith(title), finding.confidence) == (True, "possible")
+    assert title not in finding.title
+    assert "node01 has /etc/tally/seal.key" in finding.cause
+    assert "seal.key" not in " ".join(finding.remedy)
 
 
 def test_a_difference_is_told_but_is_no_cause_if_the_error_is_of_another_kind(examine):

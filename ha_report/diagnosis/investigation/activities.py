@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from ha_report.files.private_words import ON_FILES
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import COMMAND, FILE, PACKAGE, Change
+from ha_report.incident.changes.change import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import configured_resources
 from ha_report.incident.incident import Incident, per_incident
@@ -45,6 +45,7 @@ class Activity:
     texts: list[tuple[str, Source]] = field(default_factory=list)  # what it is, what it runs, and what it logged
     end_us: int | None = None  # None: no line shows it
     change: Change | None = None
+    is_stop: bool = False
     is_job: bool = False  # systemd waits for its end, so without one it was still running
 
 
@@ -83,6 +84,8 @@ def _of_change(change: Change) -> Activity:
         clause = Phrase("the package {package} was changed", package=name)
         if change.effect == "installed":
             clause = Phrase("the package {package} was installed", package=name)
+    elif change.kind == FILE and change.effect == CHANGED and change.command:
+        clause = Phrase("{user} ran {name}", user=change.user, name=change.command.partition(" ")[0])
     elif change.kind == FILE:
         clause = (
             Phrase("{user} changed {name}", user=change.user, name=name)
@@ -136,7 +139,9 @@ def _begun(program: str, words: str, time_us: int, line: Evidence) -> Activity |
             if unit["verb"] == "Stopping"
             else Phrase("{name} started", name=name)
         )
-        return Activity(name, clause, time_us, texts, is_job=unit["verb"] == "Starting")
+        return Activity(
+            name, clause, time_us, texts, is_stop=unit["verb"] == "Stopping", is_job=unit["verb"] == "Starting"
+        )
     if command := _CRON.match(words):
         name = posixpath.basename([*_SCRIPT.findall(command[1]), *command[1].split(), program][0])
         return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)

@@ -126,10 +126,19 @@ def _with_touching(incident: Incident, finding: Finding) -> Finding:
         time_us = onset_of(incident, base_name(finding.resource), time_us)
     touching = _touching(incident, finding, time_us) if changes_of(incident) else []
     parts = [_told(incident, same, time_us) for same in touching] or _unchanged(incident, finding, time_us)
-    return finding._replace(parts=(*finding.parts, *parts), remedy=_with_check(finding, touching)) if parts else finding
+    return (
+        finding._replace(
+            parts=(*finding.parts, *parts),
+            remedy=_with_check(
+                finding, touching, has_failed_stop=base_name(finding.resource or "") in _not_stopped(incident)
+            ),
+        )
+        if parts
+        else finding
+    )
 
 
-def _with_check(finding: Finding, touching: Sequence[Sequence[Change]]) -> tuple[str, ...]:
+def _with_check(finding: Finding, touching: Sequence[Sequence[Change]], *, has_failed_stop: bool) -> tuple[str, ...]:
     """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
     claim, steps = finding.claim, finding.remedy
     edits = [same for same in touching if same[-1].kind in (FILE, PACKAGE) and same[-1].effect != CHANGED]
@@ -144,6 +153,7 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]]) -> tuple
         resource=finding.resource,
     )
     place = next((place for place, each in enumerate(steps) if each.endswith(":") or is_command(each)), len(steps))
+    place = place if has_failed_stop else 0  # the steps after a failed stop protect the data
     return *steps[:place], step, *steps[place:]
 
 
@@ -382,3 +392,8 @@ def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]
         return []
     sentence = Phrase("The cluster's configuration had not changed since {resource} last started.", resource=resource)
     return [Part(Aspect.CHANGED, sentence, quotes(incident, [source]))]
+
+
+@per_incident
+def _not_stopped(incident: Incident) -> frozenset[str]:
+    return frozenset(failure.resource for failure in failures(incident) if failure.operation == "stop")

@@ -1,5 +1,6 @@
 """Makes hypotheses of what the facts of a node show to be wrong with the things that a trouble names."""
 
+import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import chain
@@ -33,7 +34,7 @@ from ha_report.incident.finding import Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.named_things import Message
+from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.operations.failures import failures_of_resource
 from ha_report.incident.phrases import listed
@@ -41,6 +42,11 @@ from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.translation import Phrase
 
 _CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
+_ERRORS_OF_FAULTS = {
+    "no-path": (Error.MISSING,),
+    "no-access": (Error.DENIED, Error.MISSING, Error.READ_ONLY),
+    "no-space": (Error.NO_SPACE,),
+}
 _MOST_LINES = 50  # of the trouble, in which further names are looked for
 
 
@@ -60,7 +66,9 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
     inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classified, messages)), context)
-    faults = [fault for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)]
+    faults = closest(
+        _as_far_as_named(inquiry, fault) for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)
+    )
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.bearing is Bearing.PROVED]
     others = [dict(_elsewhere(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
@@ -171,3 +179,12 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     ):
         return False
     return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
+
+
+def _as_far_as_named(inquiry: Inquiry, fault: Fault) -> Fault:
+    """Return the fault of a path as a mere circumstance, unless a message has that path or the error that it causes."""
+    errors = _ERRORS_OF_FAULTS.get(fault.kind)
+    if errors is None or fault.bearing is not Bearing.NAMED or inquiry.reports(*errors):
+        return fault
+    is_named = any(posixpath.basename(fault.thing) in each.words and not each.errors for each in inquiry.messages)
+    return fault if is_named else fault._replace(bearing=Bearing.NEARBY)

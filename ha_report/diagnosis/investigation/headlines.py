@@ -59,7 +59,8 @@ def _cut_to_reason(words: str, room: int) -> str:
     """Return a message without its leading clauses, as long as the rest has a reason, and then without its end."""
     while len(words) > room:
         head, _, rest = words.partition(": ")
-        if _LABEL.search(head) or head.count("(") != head.count(")") or clarity(rest) < Clarity.EVENT:
+        has_subject = "/" in head and "/" not in rest and clarity(words[:room]) >= Clarity.EVENT
+        if has_subject or _LABEL.search(head) or head.count("(") != head.count(")") or clarity(rest) < Clarity.EVENT:
             return f"{words[: room - 1].rpartition(' ')[0].rstrip(',;:')} …" if " " in words[: room - 1] else words
         words = rest
     return words

@@ -95,6 +95,17 @@ def _last_words(incident: Incident, trouble: Trouble) -> list[Statement]:
 def deciding_line(incident: Incident, trouble: Trouble) -> Statement | None:
     """Return the most specific new error of the service itself, unless it says that it carried on."""
     line = next((line for line in leads_of(incident, trouble) if line.origin is Origin.SERVICE), None)
+    if (
+        trouble.operation == "start"
+        and (line is None or line.weight < Weight.REASON)
+        and not last_progress(incident, trouble)
+    ):
+        own = [
+            each
+            for each in statements_of(incident, trouble)
+            if each.origin is Origin.SERVICE and each.speaker != "systemd"
+        ]
+        line = next((each for each in own[-2:] if class_row(each.words)), line)  # some give their reason as a warning
     if line is None or _GOES_ON.search(line.words):
         return None
     return None if trouble.operation == "monitor" and _is_of_namesake(trouble, line) else line
@@ -111,7 +122,8 @@ def _specificity(line: Statement) -> int:
         return 0
     if class_row(line.words):
         return 1 + (line.level is Level.FATAL)
-    return int(line.level >= Level.ERROR and clarity(line.words) >= Clarity.REASON) * (1 + (line.level is Level.FATAL))
+    has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
+    return 1 + (line.level is Level.FATAL) if has_reason and line.level >= Level.ERROR else 0
 
 
 def _is_grave(line: Statement) -> bool:

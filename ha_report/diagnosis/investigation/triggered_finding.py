@@ -9,6 +9,7 @@ from ha_report.diagnosis.investigation.endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE, fitted, with_occasion
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.triggers import Trigger, trigger_of
+from ha_report.incident.changes.change import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
@@ -38,8 +39,10 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
 
 
 def _is_told_by_cause(trigger: Trigger, finding: Finding) -> bool:
-    """Say whether the trigger is only that the faulty thing changed, and no job is known to have done it."""
+    """Say whether the trigger is only that the faulty thing changed, and nobody is known to have done it."""
     change = trigger.activity.change
+    if change and change.user and change.kind == FILE:
+        return False
     return trigger.within is None and (change.subject if change else trigger.activity.name) == finding.claim.faulty
 
 
@@ -82,7 +85,9 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
         return steps if actor.change else (step, *steps[place:])
     if finding.confidence in (OPEN_CAUSE, "possible") and trouble.operation != "stop":
         return Phrase(
-            "On {node}, check what was done when {occasion}, and undo it.", occasion=next(_occasions(trigger)), **words
+            "Check what was done when {occasion}, and undo it on each node that has this change.",
+            occasion=next(_occasions(trigger)),
+            **words,
         ), *steps
     step = Phrase("Check what {name} did on {node}, and keep it from doing so again on any node.", **words)
     return steps if actor.change else (*steps[:place], step, *steps[place:])

@@ -37,6 +37,7 @@ _WRITES = when_used(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
+_NO_LOCAL_SERVER = when_used(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
 _HARMLESS_RUNS = 2  # after so many, the time alone does not connect a job with a failure
 
 
@@ -73,6 +74,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
             _editing_the_thing,
             _running_at_the_edit,
             _typical_of_the_class,
+            _stopping_a_server,
         ]
         finders += [_ending_the_service] if not message.errors and trouble.rc == OcfRc.NOT_RUNNING else []
         finders += [
@@ -291,3 +293,10 @@ def _changing_its_files(search: _Search) -> Iterator[Trigger]:
         is_own = each.change and not each.change.user and _names_service(search, each.change.subject)
         if is_own and _only_one_running(search, each.begin_us):
             yield Trigger(each, is_named=bool(search.message.errors))
+
+
+def _stopping_a_server(search: _Search) -> Iterator[Trigger]:
+    """Yield the units that were stopped for good, if nothing listened at the other end of a local connection."""
+    if _NO_LOCAL_SERVER.search(search.message.words):
+        latest = {each.name: each for each in search.activities}
+        yield from (Trigger(each) for each in latest.values() if each.is_stop)

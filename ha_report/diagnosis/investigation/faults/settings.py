@@ -229,7 +229,7 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )
         fix = inquiry.here(step, repairs.SHOW_LINE.given(line=str(number), path=path))
-        if Error.SYNTAX in message.errors and unit_name(inquiry.trouble.agent):
+        if message.errors <= {Error.SYNTAX} and unit_name(inquiry.trouble.agent):
             title = Phrase("it rejects line {line} of {path}", line=number, path=path)
             return Fault(Bearing.NAMED, path, title, (), fix, only_locates=True)
         return Fault(Bearing.NAMED, path, "", (), fix)
