@@ -33,7 +33,7 @@ OF_CFGTOOL = when_used(r"Printing (?:ring|link) status\.|Local node ID \d.*")
 
 _SETTING = when_used(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
 _MEMBER = when_used(
-    r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?P<device>[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
+    r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?:[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
 )
 OF_QUORUMTOOL = when_used(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
 _NOT_KEPT = frozenset(
@@ -50,7 +50,7 @@ _NOT_KEPT = frozenset(
     }
 )
 _TABLE = when_used(r"-+|(?:Quorum|Votequorum|Membership) information|Nodeid\s+Votes.*")
-# The quorum device's row; "(votes 1)" is what it could give.
+# The quorum device's row; "(votes 1)" is what it could give.  `pcs quorum status` marks nodes as NR also without a device.
 DEVICE_ROW = when_used(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
 
 
@@ -98,8 +98,6 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
             member = Member(found["name"], _node_id(found["id"]), (), int(found["votes"]), source)
             members.append(member)
             facts.set("local_id", member.id if found["local"] else None, source)
-            if found["local"] and found["device"] == "NR":  # not registered: corosync-qdevice does not run there
-                facts.set("device_votes", 0, source)
         elif found := DEVICE_ROW.fullmatch(text):
             facts.set("device_votes", int(found["votes"]), source)
         elif (setting := _SETTING.fullmatch(text)) and _take(setting["name"], setting["value"], source, facts):

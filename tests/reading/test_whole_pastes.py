@@ -87,3 +87,8 @@ def test_unknown_lines_of_a_cluster_are_not_denied(tmp_path):
     assert "no message that ha-report knows" in shown(
         tmp_path, {"log": "May  4 10:00:00 red crmd[9]: info: A new word\n"}
     )
+
+
+def test_the_column_that_pcs_always_prints_shows_no_quorum_device(tmp_path):
+    text = "Quorum information\nQuorate: Yes\n    Nodeid  Votes  Qdevice Name\n         1      1       NR red (local)\n"
+    assert not findings_of(pasted(tmp_path, text))

@@ -145,7 +145,22 @@ def environment_file(case: UnitInquiry) -> Fault | None:
     said = case.said(r"Failed to load environment files: (.*)")
     settings = [each for each in case.unit.all("EnvironmentFile") if paths_in(each)] if said else []
     faults = (_missing(case, setting, path) for setting in settings for path in paths_in(setting))
-    return next(filter(None, faults), None)
+    fault = next(filter(None, faults), None)
+    if fault is None and said and len(settings) == 1 and Error.MISSING in classified(said[0][1]).errors:
+        return _reported_missing(case, settings[0], said[1])
+    return fault
+
+
+def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine) -> Fault | None:
+    """Return the only file that systemd can have missed, where its status was not gathered, as in a sosreport."""
+    path = paths_in(setting)[0]
+    if status_of(case.inquiry.incident, case.node, path):
+        return None
+    words = {"path": path, "name": setting.name, "node": case.node}
+    title = Phrase("{path} is missing, which its unit names in {name}=", **words)
+    fact = case.inquiry.fact(Phrase("It is the only environment file that the unit requires."), line.source)
+    step = Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
+    return case.fault(Bearing.PROVED, title, setting, (step,), [fact], OF_RUN)._replace(thing=path)
 
 
 def skipped(case: UnitInquiry) -> Fault | None:
