@@ -113,7 +113,7 @@ needs_of_agent() {
     ocf:heartbeat:*) return ;;  # its parameters name the configuration
     *) echo "PATH $declared_id program $agent_file -" ;;
     esac
-    for declared_path in $(usual_configuration "$3"); do echo "PATH $declared_id usual $declared_path -"; done
+    for declared_path in $(usual_configuration "$3") "/etc/${3%%[@.]*}d.conf"; do echo "PATH $declared_id usual $declared_path -"; done
 }
 
 # Reads the output of `systemctl show`, in which the units stand in the order of the resources in `ids`.

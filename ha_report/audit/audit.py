@@ -36,12 +36,18 @@ _ALSO_REHEARSED = {
     "agents-installed": ("no-agent", "unit-masked", "probe-failed"),
     "files-present": ("no-path", "other-content"),
     "accounts-present": ("no-account", "other-ids"),
+    "same-versions": ("no-package",),
     "certificates": ("expired",),
     "on-fail-block": ("on-fail",),
     "on-fail-ignore": ("on-fail",),
 }
 _MOST_MERGED = 4  # sentences in one title
-_OF_ONE_PARAMETER = ("files-present", "accounts-present", "certificates")  # a resource can have several such faults
+_OF_ONE_PARAMETER = (
+    "files-present",
+    "accounts-present",
+    "certificates",
+    "same-versions",
+)  # a resource can have several such faults
 
 
 def names_of_checks() -> set[str]:

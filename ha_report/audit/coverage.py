@@ -12,6 +12,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
@@ -85,19 +86,21 @@ def differences_of(incident: Incident) -> tuple[str, ...]:
 
 def _differing(service: SpareComparison) -> Iterator[str]:
     yield from filter(service.has_other_settings, service.digests)
-    for rows, other in (
-        (service.at_home("digest"), service.on_spare("digest")),
-        (service.on_spare("digest"), service.at_home("digest")),
-    ):
-        paths = {row.word(0) for row in rows} - {row.word(0) for row in other}
-        for path in paths:
-            is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
-            if not (
-                is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())
-            ):
-                yield path
-    yield from (name for name, *_ in other_releases(service))
+    if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # one may hide files
+        yield from _on_one_node(service)
+    yield from (
+        name for name, here, there, _ in other_releases(service) if feature_release(here) == feature_release(there)
+    )
     own, good = (
         {row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values()
     )
     yield from (name for name, value in own.items() if good.get(name, value) != value)
+
+
+def _on_one_node(service: SpareComparison) -> Iterator[str]:
+    """Yield the files that only one node has, unless they move with the service or bear a node's name."""
+    good, own = ({row.word(0) for row in rows} for rows in (service.at_home("digest"), service.on_spare("digest")))
+    for path in good ^ own:
+        is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
+        if not (is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())):
+            yield path

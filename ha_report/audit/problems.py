@@ -158,6 +158,10 @@ def _condition(draft: _Draft) -> str:
         if len(draft.services) > 1:
             return Phrase("If one of {resources} fails", resources=_all_of(draft.services))
         return Phrase("If {resource} fails on {node}", resource=draft.services[0], node=scenario.node)
+    if scenario.resources and draft.troubles[0].kind is not Kind.NO_RECOVERY:
+        return Phrase(
+            "If {resource} fails and cannot restart on {node}", resource=scenario.resources[0], node=scenario.node
+        )
     if scenario.resources:
         return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
     if len(draft.nodes) > 1:

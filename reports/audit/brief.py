@@ -13,6 +13,7 @@ from reports.terminal_finding import command_line, place_of
 from reports.terminal_style import Terminal, columns, wrapped
 
 PROBLEM_LINES, HEALTHY_LINES = 6, 10
+_FEW_RESOURCES = 3  # with the same advice, that are named
 _MOST_SUMMARY_LINES = 24  # below the problems
 
 
@@ -44,8 +45,12 @@ def _summary(audit: Audit) -> Iterator[str]:
     if audit.differences:
         yield words.differences(some(audit.differences))
     yield from map(_loss, losses[:1])
-    for problem in audit.of_level(Level.ADVICE):
-        yield Phrase.joined((words.title(problem), f"[{problem.rule}]"))
+    for rule, (first, *others) in grouped(audit.of_level(Level.ADVICE), lambda problem: problem.rule).items():
+        resources = {name for problem in (first, *others) for name in problem.resources}
+        if len(resources) > _FEW_RESOURCES:
+            yield Phrase("Advice on {count} resources [{rule}]", count=str(len(resources)), rule=rule)
+        else:
+            yield from (Phrase.joined((words.title(problem), f"[{rule}]")) for problem in (first, *others))
     for problem in audit.accepted:
         yield Phrase("Accepted: {problem} ({reason})", problem=problem.sentence, reason=problem.accepted)
     yield from map(_loss, losses[1:])

@@ -163,8 +163,14 @@ def condition(scenario: Scenario) -> str:
     if not scenario.resources:
         return Phrase("If {node} is lost", node=scenario.node)
     if len(scenario.resources) == 1:
-        return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
-    return Phrase("If one of {resources} fails on {node}", resources=some(scenario.resources), node=scenario.node)
+        return Phrase(
+            "If {resource} fails and cannot restart on {node}", resource=scenario.resources[0], node=scenario.node
+        )
+    return Phrase(
+        "If one of {resources} fails and cannot restart on {node}",
+        resources=some(scenario.resources),
+        node=scenario.node,
+    )
 
 
 def ending(fate: Fate) -> str:

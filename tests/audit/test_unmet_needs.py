@@ -178,4 +178,17 @@ def test_differences_that_touch_no_need_are_no_problem(tmp_path):
         other_text(REDIS),
         gone("/etc/apache2/conf-enabled/security.conf"),
     )
-    assert problems(edited(tmp_path, *changes)) == []
+    text = run("audit", "--all", edited(tmp_path, *changes)).stdout
+    assert text.startswith("Nothing was found")
+    assert re.search(r"raise no alarm:[^:]*redis.conf[^:]*nonlocal_bind[^:]*redis-server", text)
+
+
+def test_the_same_advice_on_many_resources_takes_one_line(tmp_path):
+    preferences = "".join(
+        f'<rsc_location id="l-{name}" rsc="{name}" node="node01" score="900"/>'
+        for name in ("web", "rds", "rota", "rtsp")
+    )
+    folder = edited(
+        tmp_path, ("node01/cib.xml", "<constraints>", f"<constraints>{preferences}"), gone("/var/lib/redis")
+    )
+    assert "\nAdvice on 4 resources [stickiness]\n" in run("audit", folder).stdout

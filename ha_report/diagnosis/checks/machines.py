@@ -19,6 +19,7 @@ from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, node_list
 from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.nodes.node_system import system_of
@@ -27,6 +28,7 @@ from ha_report.incident.system_facts import HostEntry, UnitFile
 from ha_report.knowledge.checks import check_texts
 
 _FULL_PERCENT = 90
+_OF_THE_STACK = ("pacemaker", "corosync", "heartbeat", "resource-agents", "fence-agents", "cluster-glue", "sbd", "drbd")
 _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "/tmp")  # noqa: S108 - only names
 
 
@@ -141,6 +143,9 @@ def _same_versions(incident: Incident) -> Verdicts:
     yield PASSED if compared else Lacks("versions.txt")
     different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
     for package, rows in different.items():
+        is_patch = len({feature_release(row.version) for row in rows.values()}) == 1
+        if is_patch and not package.startswith(_OF_THE_STACK):
+            continue
         values = on_each({node: row.version for node, row in rows.items()})
         yield Fault("differ", [row.source for row in rows.values()], package=package, values=values)
 

@@ -1,12 +1,12 @@
 """Differences in the content of a spare's files that touch a need: secrets, certificates, scripts and releases."""
 
-import re
 from collections.abc import Iterator
 from itertools import product
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import packages_of
 from ha_report.incident.nodes.service_needs import certificates_of
 from ha_report.incident.phrases import date_and_clock
@@ -112,7 +112,7 @@ def _expired(service: SpareComparison) -> Iterator[Fault]:
         if end_us < (service.incident.window_us[1] or 0):
             words = {"path": path, "time": date_and_clock(end_us), **service.nodes}
             sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
-            step = Phrase("Renew {path}, and copy it with its key to all nodes.", **words)
+            step = Phrase("Install a valid certificate with its key on {node}.", **words)
             yield service.fault("expired", path, sentence, [source], step, is_certain=False)
 
 
@@ -164,7 +164,7 @@ def _distribution(directory: str) -> tuple[str, str]:
 def _older_releases(service: SpareComparison) -> Iterator[Fault]:
     by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one of the packages of a source
     for name, own, good, source in by_versions.values():
-        if _feature_release(own) < _feature_release(good):
+        if feature_release(own) < feature_release(good):
             words = {"package": name, "own": own, "good": good, **service.nodes}
             sentence = Phrase(
                 "{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.",
@@ -172,8 +172,3 @@ def _older_releases(service: SpareComparison) -> Iterator[Fault]:
             )
             step = Phrase("Upgrade {package} on {node}.", **words)
             yield service.fault("no-package", name, sentence, [source], step, is_certain=False)
-
-
-def _feature_release(version: str) -> list[int]:
-    """Return the major and minor number of a version."""
-    return [int(number) for number in re.findall(r"\d{1,9}", version.rpartition(":")[2].partition("-")[0])[:2]]

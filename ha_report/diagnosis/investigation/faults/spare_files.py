@@ -159,10 +159,11 @@ def _absent(service: SpareComparison, need: Need, gap: str, *, is_certain: bool 
             "On {node}, {path} is a link to {target}, which does not exist.", target=link.word(1), **words
         )
         if need.kind != "code":
-            fix = (Phrase("Restore the target, or correct the link."),)
+            target = service.home.real_path(gap)
+            fix = (Phrase("Restore the target, or correct the link; {peer} uses {target}.", target=target, **words),)
     if not is_certain:
         sentence = Phrase.joined((sentence, Phrase("That matters unless the service creates it or does without it.")))
-    sources = [service.spare.source(gap), need.source]
+    sources = [link.source if link else service.spare.source(gap), need.source]
     return service.fault("no-path", gap, sentence, sources, *fix, is_certain=is_certain)
 
 
