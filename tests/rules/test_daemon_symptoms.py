@@ -136,7 +136,7 @@ def test_corosync_that_was_killed_is_known_by_the_connection_that_pacemaker_lost
                 "ResourceManager(default)[7]:\t2018/02/28_03:12:44 ERROR: Return code 1 from /etc/ha.d/resource.d/mysqld",
                 "ResourceManager(default)[7]:\t2018/02/28_03:12:45 CRIT: Giving up resources due to failure of mysqld",
             ],
-            "The resource mysqld failed on this node at 03:12:44: its script returned code 1",
+            "The resource mysqld failed on this node: its script returned code 1",
         ),
         (
             ["ResourceManager(default)[7]:\t2018/02/28_03:12:45 ERROR: Cannot locate resource script drbddisk"],
@@ -158,7 +158,7 @@ def test_a_script_that_fails_to_stop_what_is_stopped_already_is_said_to_be_wrong
     [found] = findings(tmp_path, *lines)
     assert "though mysql was already stopped" in found.title
     [found] = findings(tmp_path, *lines[:2])
-    assert found.title == "The resource mysql failed on node01 at 02:01:35: its script returned code 1 during its stop"
+    assert found.title == "The resource mysql failed on node01: its script returned code 1 during its stop"
 
 
 def test_a_failed_mount_is_named_in_a_log_whose_lines_begin_with_the_agent(tmp_path):

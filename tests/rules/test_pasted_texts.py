@@ -65,7 +65,7 @@ Failed Resource Actions:
 def test_why_a_replication_stopped_is_said_as_the_server_reports_it(tmp_path):
     reason = "MariaDB slave io has failed (1236): The binary log is gone"
     found = findings(tmp_path, STATUS.format("mariadb", reason))[0]
-    assert "no longer receives changes from its source: The binary log is gone." in found.cause
+    assert "no longer received changes from its source: The binary log is gone." in found.cause
 
 
 def test_a_directory_that_no_file_names_is_for_the_reader_to_fill_in(tmp_path):
@@ -285,7 +285,7 @@ def test_what_ipmitool_answered_explains_a_fencing_of_which_no_result_is_shown(t
 
 def test_a_fencing_that_failed_is_not_said_to_have_worked_in_a_line_without_its_time(tmp_path):
     failed = "error: remote_op_done: Operation reboot of node02 by node01 for crmd.97@node01.e78eb9ba: No route to host"
-    assert findings(tmp_path, failed)[0].title == "The fencing of node02 failed: No route to host"
+    assert findings(tmp_path, failed)[0].title == "node02 could not be fenced: No route to host"
     assert findings(tmp_path, failed.replace("No route to host", "OK"))[0].title == "node02 was fenced"
     cman = "fence node02 dev 0.0 agent none result: error from ccs"
     assert "has no fence device for it" in findings(tmp_path, cman)[0].title

@@ -165,7 +165,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
     earlier = during(incident, (0, event.time_us or 0), Kind.FENCED)[-1:]  # a shared file system then replays a journal
-    fenced = [fact for fact in earlier if frame and frame.module.startswith(_CLUSTER_MODULES)]
+    fenced = [fact for fact in earlier if frame and (frame.module or "").startswith(_CLUSTER_MODULES)]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
