@@ -109,15 +109,19 @@ def lines(browser):
     return browser.execute_script(script)
 
 
-def opened(browser, address, *, tables=True):
-    """Open a page, and wait until its events can be filtered; with `tables`, unfold the events and failures."""
+def opened(browser, address):
+    """Open a page, and wait until its events can be filtered."""
     browser.get(address)
     ready = "return performance.getEntriesByName('ha-report:events').length > 0 || !document.querySelector('.events')"
     WebDriverWait(browser, 20, 0.02).until(lambda it: it.execute_script(ready))
-    if tables:
-        browser.execute_script(
-            "document.querySelectorAll(':is(#events, #failures) > details').forEach((it) => (it.open = true))"
-        )
+    unfold_tables(browser)
+
+
+def unfold_tables(browser):
+    """Open the events and the failed operations, which are folded below a story."""
+    browser.execute_script(
+        "document.querySelectorAll(':is(#events, #failures) > details').forEach((it) => (it.open = true))"
+    )
 
 
 def unfold(browser):

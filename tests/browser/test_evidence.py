@@ -23,6 +23,7 @@ CIB = """<cib validate-with="pacemaker-3.0" have-quorum="1" dc-uuid="1" epoch="1
 
 def around(browser):
     """Open the context of the line with the result."""
+    browser.find_element(By.CSS_SELECTOR, "#verdict .lines > summary").click()
     details = next(line for line in found(browser, "#verdict details.around") if "Result of" in line.text)
     details.find_element(By.TAG_NAME, "summary").click()
     return details

@@ -141,7 +141,7 @@ def test_events_sort_by_every_column(browser, pages, head, cell):
 
 def test_a_proof_leads_to_its_line_even_one_that_was_left_out(browser, pages):
     opened(browser, pages["334 repeats"])
-    details = browser.find_element(By.CSS_SELECTOR, "#failures details")
+    details = browser.find_element(By.CSS_SELECTOR, "#failures details.sources")
     details.find_element(By.TAG_NAME, "summary").click()
     details.find_elements(By.TAG_NAME, "a")[20].click()
     [row] = seen(browser, ".events tr.target")
@@ -189,7 +189,7 @@ def old_browser(browser):
 
 
 def test_a_browser_that_cannot_unpack_the_events_says_so_and_where_all_are(old_browser, pages):
-    old_browser.get(pages["5,000 events"])
+    old_browser.get(pages["5,000 events"] + "#events")
     WebDriverWait(old_browser, 5).until(lambda it: seen(it, "#events-packed"))
     [note] = seen(old_browser, "#events .note")
     assert "This browser cannot unpack the events" in note.text

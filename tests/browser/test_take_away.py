@@ -144,7 +144,7 @@ image.onload = () => {
 };
 image.src = `data:image/png;base64,${data}`;
 """
-WHITE, INK, NODE = 0xFFFFFF, 0x26211B, 0x5A7300  # blue, green, red; the last is the third colour of nodes
+WHITE, INK, NODE = 0xFFFFFF, 0x26211B, 0x524136  # blue, green, red; the last is the third colour of nodes
 
 
 @pytest.mark.parametrize(("scheme", "width"), [("light", 1366), ("dark", 1366), ("light", 390)])
@@ -243,7 +243,7 @@ def test_everything_on_paper_holds_the_verdict_the_story_and_every_proof_and_not
     assert "What happened" in text or not report["story"]
 
 
-def test_on_paper_the_times_of_the_timelines_stand_side_by_side(browser, timelines, tmp_path):
+def test_on_paper_the_times_of_the_timeline_stand_side_by_side(browser, timelines, tmp_path):
     opened(browser, timelines["32 nodes"])
     on_paper(browser, "all")
     words = re.findall(
@@ -254,7 +254,7 @@ def test_on_paper_the_times_of_the_timelines_stand_side_by_side(browser, timelin
     for left, top, right, _ in words:
         lines[top].append((float(left), float(right)))
     axes = [sorted(line) for line in lines.values() if len(line) > 3]
-    assert len(axes) == 2
+    assert len(axes) == 1
     assert all(before[1] + 3 < after[0] for line in axes for before, after in pairwise(line))
 
 

@@ -32,6 +32,7 @@ MADE = {
 def opened(browser, address):
     """Open a page; the timeline is drawn once the browser has a frame for it."""
     browser.get(address)
+    browser.execute_script("document.querySelector('#events > details').open = true")
     settled(browser)
 
 
