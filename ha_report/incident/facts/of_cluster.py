@@ -190,7 +190,8 @@ def without_quorum(incident: Incident) -> list[Fact]:
         for run in in_runs(own, _is_same_loss)
     ]
     status = last_status(incident)
-    if status and status.snapshot.cluster.quorum is False and not any(fact.lasts for fact in found):
+    is_told = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in found)
+    if status and status.snapshot.cluster.quorum is False and not is_told:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(MEMBER))
         found.append(
             Fact(

@@ -8,9 +8,8 @@ from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import absence_at, absences
-from ha_report.incident.history.bounds import Bounds, at, within
+from ha_report.incident.history.bounds import Bounds, at, last_of, within
 from ha_report.incident.history.listing import last_status
-from ha_report.incident.history.model import Membership
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import (
@@ -24,7 +23,7 @@ from ha_report.incident.nodes.fencing import (
     worked,
 )
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
-from ha_report.incident.tolerances import FENCING_DEVICE, ROUNDING
+from ha_report.incident.tolerances import FENCING_DEVICE, NEW_MEMBERSHIP, ROUNDING
 
 
 @per_incident
@@ -120,7 +119,8 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
 def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
     failed = [event for event in fencing.results if not worked(event)]
     if failed and (not fencing.done or (failed[-1].time_us or 0) < fencing.end_us):
-        how = "no device" if fencing.no_device else "timed out" if fencing.timed_out else "error"
+        other = None if fencing.only_listed else "error"  # a status need not say why
+        how = "no device" if fencing.no_device else "timed out" if fencing.timed_out else other
         fact = Fact(
             Kind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
         )
@@ -147,10 +147,12 @@ def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
     """Return when a failed fencing no longer mattered: a later one succeeded, or the node joined."""
     if fencing.done:
         return at(fencing.end_us)
-    if fencing.rejoined_us:
-        absence = absence_at(incident, fencing.node, fencing.end_us)
-        was_unwatched = absence is not None and absence.periods[-1].state == Membership.UNKNOWN
-        return within(fencing.end_us if was_unwatched else fencing.rejoined_us, fencing.rejoined_us)
+    absence = absence_at(incident, fencing.node, fencing.end_us)
+    if fencing.rejoined_us:  # the node that reports this may have been away itself
+        back_us = absence.end.earliest_us if absence and absence.end else fencing.rejoined_us
+        return within(last_of(fencing.end_us, back_us), fencing.rejoined_us)
+    if not (absence or fencing.request) and absence_at(incident, fencing.node, fencing.end_us - NEW_MEMBERSHIP):
+        return at(fencing.end_us)  # it joined while the attempt was under way
     later = (each for each in fencings(incident) if each.node == fencing.node and each.end_us > fencing.end_us)
     if done := next((each for each in later if each.done), None):
         return at(done.end_us)

@@ -139,7 +139,7 @@ def dcs(incident: Incident) -> list[Fact]:
             begin = within(span.begin_us, _accepted_as_dc_us(incident, node, span))
             if not history_of(incident).times.covers(node, span.begin_us):
                 begin = begin if _has_seen_election(incident, span) else Bounds(None, span.begin_us)
-                end = Bounds(end.earliest_us, None) if end and absence and absence.onset in _MAY_RUN_ON else end
+                end = Bounds(end.earliest_us, None) if end and (not absence or absence.onset in _MAY_RUN_ON) else end
             found.append(Fact(Kind.DC, begin, end, node=node, sources=lines(span.source)))
     return numbered(found)
 

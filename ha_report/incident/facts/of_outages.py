@@ -57,13 +57,20 @@ def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
 def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage; as far as the resource may have run since `stopped_us` without a line, it is only unseen."""
     end_us, until_us = fact.end.earliest_us if fact.end else _as_of_us(incident), None
+    status = last_status(incident)
+    is_unconfirmed = (
+        fact.lasts
+        and fact.how not in ("disabled", "removed")
+        and (status is None or status.order_us < (stopped_us or 0))
+    )
+    end_us = incident.window_us[1] if is_unconfirmed else end_us
     if fact.kind is Kind.DOWN and stopped_us and end_us and stopped_us <= end_us:
         until_us = may_have_run_until(incident, fact.resource or "", stopped_us, end_us)
     elif fact.kind is Kind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
         until_us = end_us
-    if until_us is None or until_us <= (fact.begin.latest_us or 0):
+    if until_us is None or (until_us <= (fact.begin.latest_us or 0) and (fact.lasts or until_us != end_us)):
         yield fact
-    elif fact.end and (end_us or 0) - until_us <= ROUND_TRIP:
+    elif is_unconfirmed or (fact.end and (end_us or 0) - until_us <= ROUND_TRIP):
         yield fact._replace(kind=Kind.UNSEEN)
     else:
         begin = within(fact.begin.earliest_us, until_us)

@@ -18,10 +18,18 @@ from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings, worked
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.members_left import times_as_member
-from ha_report.incident.nodes.partitions import Partition, departures_from_cluster, partitions
+from ha_report.incident.nodes.partitions import Partition, departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
-from ha_report.incident.tolerances import CLOCKS, FENCING_PENDING, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    FENCING_PENDING,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    ROUNDING,
+)
 
 
 class Onset(Enum):
@@ -85,7 +93,7 @@ class Absence(NamedTuple):
     def observers(self) -> tuple[str, ...]:
         """The nodes that reported its loss."""
         reports = self.departure.reports if self.departure else ()
-        return tuple(sorted({report.writer for report in reports if report.writer}))
+        return tuple(sorted({report.writer for report in reports if report.writer} - {self.node}))
 
 
 @per_incident
@@ -310,6 +318,9 @@ def _begin(incident: Incident, absence: Absence, run: _Run) -> Bounds:
         return Bounds(None, first.begin_us)
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
     seen_us = _alive_us(absence) if is_unnoticed else run.before.end_us
+    quorum = logged_by(incident, absence.node, run.before.begin_us or 0, seen_us or 0, "quorum")
+    if absence.onset is Onset.UNKNOWN and quorum and quorum[-1].value in ("lost", "non-primary"):  # perhaps cut off
+        seen_us = last_of(run.before.begin_us, (quorum[-1].time_us or 0) - LONGEST_TOKEN)
     return within(seen_us or run.before.begin_us, first.begin_us)
 
 
@@ -349,7 +360,7 @@ def _end(incident: Incident, absence: Absence, run: _Run) -> Bounds | None:
 
 @per_incident
 def _departures(incident: Incident) -> dict[str, list[Departure]]:
-    return grouped(departures_from_cluster(incident), lambda departure: departure.node)
+    return grouped(departures_of_absent(incident), lambda departure: departure.node)
 
 
 @per_incident

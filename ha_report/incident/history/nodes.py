@@ -31,7 +31,7 @@ from ha_report.incident.nodes.daemon_deaths import ends_of_corosync
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import GONE
 from ha_report.incident.nodes.node_views import separate_memberships
-from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
+from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.tolerances import (
     DC_GAP,
@@ -236,7 +236,7 @@ def _by_death_of_corosync(incident: Incident) -> Iterator[_Sighting]:
 
 
 def _by_others(incident: Incident) -> Iterator[_Sighting]:
-    gone = departures_from_cluster(incident)
+    gone = departures_of_absent(incident)
     gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
     for event in events_of(incident, "node-state", "online-status"):
         if event.node and event.value in _THERE and (event.node, event.time_us) not in gone_again:

@@ -14,11 +14,12 @@ from ha_report.incident.event_lookups import (
     TimeIndex,
     between,
     events_about,
+    events_of,
     results_of,
     time_or_end,
     written_by,
 )
-from ha_report.incident.history.absences import absences_of, is_view_of_minority
+from ha_report.incident.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.log_times import joined
 from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, Period, State
@@ -27,7 +28,7 @@ from ha_report.incident.history.statuses import Status, recorded_operation_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import COLLECTION, ROUND_TRIP, ROUNDING
+from ha_report.incident.tolerances import COLLECTION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
 
 Time = tuple[int, int]
 
@@ -50,13 +51,15 @@ def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: in
         for first_us, last_us in _blind_times(incident, node).touching(begin_us, limit_us):
             is_lost = last_us < limit_us and _away(incident, node).touches(last_us, last_us)  # it needed no way back
             if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
-                ends.append(min(last_us, limit_us))
+                absence = absence_at(incident, node, last_us) if is_lost else None
+                ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
     return None if not ends or _is_one_recovery(incident, resource, begin_us, end_us) else max(ends)
 
 
 def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
     """Return in order when, within a time, a resource that ran on a node may have been stopped and started unseen."""
-    apart = _apart_without_log(incident, node).touching(begin_us, end_us)
+    splits = _apart_without_log(incident, node).touching(begin_us, end_us)
+    apart = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
     if not apart and node not in _at_times_blind(incident):
         return []
     cib = _last_cib(incident)
@@ -118,6 +121,8 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
         return end_us
     would_show_stop = not _blind_times(incident, node).touches(begin_us, known.begin_us or end_us)
     was_stopped = known.operation == "start" or (known.state in DOES_NOT_RUN and known.operation != "stop")
+    if known.state == State.POSSIBLY_RUNNING:
+        return known.end_us or end_us
     return None if was_stopped and would_show_stop else known.begin_us or end_us
 
 
@@ -134,11 +139,13 @@ def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> 
 
 @per_incident
 def _last_cib(incident: Incident) -> Status | None:
-    """Return the last CIB, if no status is much later."""
+    """Return the last CIB, unless it is a scheduler input that a status or a log has overtaken."""
     shown = statuses(incident)
     cib = next((status for status in reversed(shown) if status.is_cib), None)
-    is_current = cib and (cib.snapshot.input_name is None or shown[-1].order_us - cib.order_us <= ROUND_TRIP)
-    return cib if is_current else None
+    if cib is None or cib.snapshot.input_name is None:
+        return cib
+    later = between(events_of(incident, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
+    return cib if not later and shown[-1].order_us - cib.order_us <= ROUND_TRIP else None
 
 
 def _is_one_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:

@@ -132,7 +132,8 @@ def _goings_of(incident: Incident, states: list[Event]) -> Iterator[_Going]:
 def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
     """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
     time_us = event.time_us or 0
-    if time_us - (reports[-1].time_us or 0) > ROUNDING:
+    is_of_daemon = event.program in _WITH_OWN_PEERS  # it names a peer only when that has started
+    if time_us - (reports[-1].time_us or 0) >= (ROUNDING if is_of_daemon else ROUNDING + 1):
         return True
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [

@@ -57,6 +57,23 @@ def departures_from_cluster(incident: Incident) -> list[Departure]:
     return [departure for departure in departures(incident) if id(departure) not in stayed]
 
 
+@per_incident
+def departures_of_absent(incident: Incident) -> list[Departure]:
+    """Return the departures with which absences begin.
+
+    A node that is cut off loses all others.  Where their logs are missing, only that shows its own departure.
+    """
+    found = [each for each in departures_from_cluster(incident) if not _is_lost_by_cut_off(incident, each)]
+    for partition in partitions(incident):
+        unreported = set(partition.cut_off) - {each.node for each in partition.departures}
+        found += (partition.departures[0]._replace(node=node) for node in sorted(unreported))
+    return sorted(found, key=attrgetter("time_us"))
+
+
+def _is_lost_by_cut_off(incident: Incident, departure: Departure) -> bool:
+    return departure.kind == "lost" and departure.back_us is not None and seen_only_by_cut_off(incident, departure)
+
+
 def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
     during = fencings_while_away(incident, partition.begin_us, partition.end_us)
     fenced = {

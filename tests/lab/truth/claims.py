@@ -22,6 +22,11 @@ def moment_of(bounds: dict[str, str | None]) -> Moment:
     )
 
 
+def name_of(node: str) -> str:
+    """Return the lab's name for a node of which a fact knows only the id, as in "node 2"."""
+    return node.replace("node ", "node0")
+
+
 @dataclass(frozen=True)
 class Claim:
     id: str
@@ -42,7 +47,7 @@ class Claim:
             name: fact.get(name) or "" for name in ("id", "kind", "resource", "node", "how", "detail")
         }
         lists: dict[str, Any] = {
-            "others": tuple(fact.get("others", ())),
+            "others": tuple(map(name_of, fact.get("others", ()))),
             "sides": tuple(map(tuple, fact.get("sides", ()))),
         }
         return cls(span=span, count=fact.get("count", 1), **words, **lists)
