@@ -131,7 +131,7 @@ def _title(draft: Finding, explanation: Explanation, frame: Frame) -> str:
     if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
         return whole
     if is_address(explanation.trouble.failure) or (
-        cause.row and not cause.row.restates and (headline.source is None or cause.confidence != OPEN_CAUSE)
+        cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != OPEN_CAUSE)
     ):
         return title
     return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)

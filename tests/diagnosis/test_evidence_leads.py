@@ -166,6 +166,7 @@ def test_nothing_is_left_to_stop_on_a_node_that_has_booted(opened):
     log = line(29, "Filesystem(disk)[7]: ERROR: umount: /srv/books: target is busy") + result(
         30, "stop", "error"
     ).replace("books", "disk")
+    log += result(50, "probe", "not running")
     with opened(log + line(0, "kernel: Linux version 6.1.0-13-amd64 (a@b) (gcc 12) #1 SMP", minute=7)) as incident:
-        finding = next(each for each in findings_of(incident) if each.resource == "disk")
+        [finding] = [each for each in findings_of(incident) if each.symptom]
     assert "node02 has booted since" in " ".join(finding.remedy)

@@ -47,8 +47,12 @@ def _with_cut(title: str, quotation: str, room: int) -> str:
 
 def _without_preamble(title: str) -> str:
     """Return a title whose reason "A, because B" is only "B"."""
-    if not isinstance(title, Phrase) or title.template is None:
+    if not isinstance(title, Phrase):
         return title
+    if title.template is None:
+        return Phrase.joined(map(_without_preamble, title.parts), title.gap)
+    if "title" in title.words:
+        return Phrase(title.template, **{**title.words, "title": _without_preamble(title.words["title"])})
     why = title.words.get("why")
     if isinstance(why, Phrase) and why.words.keys() == {"title", "why"}:
         return Phrase(title.template, **{**title.words, "why": why.words["why"]})
@@ -61,6 +65,15 @@ def _cut_to_reason(words: str, room: int) -> str:
         head, _, rest = words.partition(": ")
         has_subject = "/" in head and "/" not in rest and clarity(words[:room]) >= Clarity.EVENT
         if has_subject or _LABEL.search(head) or head.count("(") != head.count(")") or clarity(rest) < Clarity.EVENT:
-            return f"{words[: room - 1].rpartition(' ')[0].rstrip(',;:')} …" if " " in words[: room - 1] else words
+            return _beginning(words, room)
         words = rest
     return words
+
+
+def _beginning(words: str, room: int) -> str:
+    """Return the whole sentences that fit if they have a reason, else the whole words."""
+    sentences = words[: room + 2].rpartition(". ")[0]
+    if clarity(sentences) >= Clarity.REASON:
+        return sentences
+    kept = words[: room - 1].rpartition(" ")[0].rstrip(",;:")
+    return f"{kept} …" if kept else words

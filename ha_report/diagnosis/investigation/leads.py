@@ -103,7 +103,7 @@ def deciding_line(incident: Incident, trouble: Trouble) -> Statement | None:
         own = [
             each
             for each in statements_of(incident, trouble)
-            if each.origin is Origin.SERVICE and each.speaker != "systemd"
+            if each.origin is Origin.SERVICE and each.speaker != "systemd" and each.words
         ]
         line = next((each for each in own[-2:] if class_row(each.words)), line)  # some give their reason as a warning
     if line is None or _GOES_ON.search(line.words):

@@ -60,6 +60,11 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
     words = {"node": trouble.node, "time": clock(activity.begin_us)}
     if activity.change:
         sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
+        if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
+            program = activity.change.command.partition(" ")[0]
+            sentence = Phrase(
+                "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
+            )
         return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources))
     first = activity.texts[0][1]
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
