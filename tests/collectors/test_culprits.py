@@ -5,7 +5,7 @@ import os
 
 import pytest
 
-from tests.collectors.test_service_config import OpenNode
+from tests.collectors.test_service_config import FAILED, OpenNode
 
 
 @pytest.fixture
@@ -43,3 +43,18 @@ def test_changes_in_a_data_folder_are_listed_without_names(node):
     node.write("data/alice", "x")
     second = int((node.root / "data/alice").stat().st_ctime)
     assert node.sh(f"echo {node.root}/data | changed_data").startswith(f"{second}\t/data\n")
+
+
+def test_the_jobs_of_the_window_are_described_after_a_failure(node):
+    node.configure(status=FAILED, datadir=node.root / "data")
+    node.write("data/a", "x")
+    script = node.write("tidy", f"#!/bin/sh\ngzip {node.root}/data/*\n")
+    (node.root / "run/systemd/system").mkdir(parents=True, exist_ok=True)
+    fakes = f"""
+        df() {{ :; }}; held_locks() {{ :; }}
+        journalctl() {{ echo 'Starting tidy.service - Tidy...'; }}
+        systemctl() {{ echo Type=oneshot; echo 'ExecStart={{ path={script} ; argv[]={script} }}'; }}
+    """
+    said = node.sh(f"{fakes}\nculprits")
+    assert "==> job tidy.service\n/data/ /tidy" in said
+    assert " gzip\n" in said

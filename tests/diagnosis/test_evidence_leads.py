@@ -48,6 +48,10 @@ def culprits(heading, *lines):
         (["illegal keyword at line 2 of /etc/books.d/a.conf.bak"], "the leftover copy /etc/books.d/a.conf.bak"),
         (["syntax error in /etc/books/a.conf line 3"], "it rejects line 3 of /etc/books/a.conf"),
         ([f"FATAL {'while opening the books: ' * 7}ledger is corrupt"], "ledger is corrupt"),
+        (
+            ["Traceback (most recent call last):", '  File "/opt/old.py", line 1', "ImportError: no"],
+            "/opt/old.py: ImportError",
+        ),
         ([], "it exited with status 1"),
     ],
 )

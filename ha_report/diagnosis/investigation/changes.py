@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.investigation.before import onset_of
 from ha_report.diagnosis.investigation.headlines import fitted
+from ha_report.diagnosis.investigation.symptom_match import names_a_cause
 from ha_report.diagnosis.investigation.triggered_finding import with_trigger
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
@@ -45,7 +46,6 @@ from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.service_names import programs_of
 from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
-from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
@@ -142,7 +142,7 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]], *, has_f
     """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
     claim, steps = finding.claim, finding.remedy
     edits = [same for same in touching if same[-1].kind in (FILE, PACKAGE) and same[-1].effect != CHANGED]
-    is_known = finding.confidence == "certain" or (finding.symptom and finding.confidence != OPEN_CAUSE)
+    is_known = finding.confidence == "certain" or names_a_cause(finding.symptom)
     is_open = not (claim.faulty or is_known or claim.over_us)
     if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
         return steps

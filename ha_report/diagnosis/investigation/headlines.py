@@ -63,7 +63,7 @@ def _cut_to_reason(words: str, room: int) -> str:
     """Return a message without its leading clauses, as long as the rest has a reason, and then without its end."""
     while len(words) > room:
         head, _, rest = words.partition(": ")
-        has_subject = "/" in head and "/" not in rest and clarity(words[:room]) >= Clarity.EVENT
+        has_subject = "/" in head and clarity(words[:room]) >= Clarity.EVENT
         if has_subject or _LABEL.search(head) or head.count("(") != head.count(")") or clarity(rest) < Clarity.EVENT:
             return _beginning(words, room)
         words = rest

@@ -231,3 +231,8 @@ def is_of_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> b
 def _stem(unit: str) -> str:
     """Return the name of a service; Pacemaker completes "name@" with the name of the node."""
     return without_loose_end(unit).strip("'\"").removesuffix(".service").partition("@")[0]
+
+
+def names_a_cause(symptom: str | None) -> bool:
+    """Say whether the symptom with an id tells more than that something failed."""
+    return symptom is not None and not any(row.restates for row in symptoms() if row.id == symptom)

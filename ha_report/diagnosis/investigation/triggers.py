@@ -196,7 +196,9 @@ def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
     for thing in search.things:
         edited_us = _edited_us(search, thing)
         if edited_us and (activity := _only_one_running(search, edited_us)):
-            yield Trigger(activity, Phrase("{path} changed in that second", path=thing))
+            status = status_of(search.incident, search.node, thing)
+            path = thing if status and status.exists else posixpath.dirname(thing)
+            yield Trigger(activity, Phrase("{path} changed while it ran", path=path))
 
 
 def _editing_the_thing(search: _Search) -> Iterator[Trigger]:
@@ -281,7 +283,7 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
         is_idle = not any(stay.begin_us - _AT_ONCE <= time_us <= (stay.end_us or time_us) for stay in stays)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
         if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
-            words = Phrase("files in {folder} changed in that second", folder=folder)
+            words = Phrase("files in {folder} changed while it ran", folder=folder)
             yield Trigger(job, words, Source(line.file, line.line), is_named=bool(search.message.words))
 
 

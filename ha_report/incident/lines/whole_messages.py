@@ -77,7 +77,7 @@ def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, 
 
 def _read(places: range, messages: Sequence[str]) -> Whole:
     if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
-        return Whole(places, places[-1], clause_of(messages[-1]) + _faulty_module(messages), is_exception=True)
+        return Whole(places, places[-1], _faulty_module(messages) + clause_of(messages[-1]), is_exception=True)
     matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
     exceptions = [(place, found["words"] or found["of_ruby"]) for place, found in matches if found]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
@@ -119,6 +119,6 @@ def _continuation(words: str, message: str) -> str:
 
 
 def _faulty_module(traceback: Sequence[str]) -> str:
-    """Return " [FILE]" for a Python traceback whose exception is a mistake in the code of its last frame."""
+    """Return "FILE: " for a Python traceback whose exception is a mistake in the code of its last frame."""
     files = [found[1] for line in traceback if (found := _PYTHON_FILE.search(line))]
-    return f" [{files[-1]}]" if files and _OF_CODE.match(traceback[-1]) else ""
+    return f"{files[-1]}: " if files and _OF_CODE.match(traceback[-1]) else ""
