@@ -15,14 +15,19 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.rule import Rule, rank_of
-from ha_report.diagnosis.subjects import affected_nodes, affected_resources, explained_failures, failures_of_each
+from ha_report.diagnosis.subjects import (
+    affected_nodes,
+    affected_resources,
+    explained_failures,
+    failures_of_each,
+    has_cost_a_node,
+)
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import base_name
-from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.tolerances import CLOCKS_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
@@ -235,7 +240,7 @@ def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Find
 
 def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
     is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    return is_soon and tells_loss_of_node(incident, cause)
+    return is_soon and has_cost_a_node(incident, cause)
 
 
 def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:

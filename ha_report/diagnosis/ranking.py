@@ -7,9 +7,11 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule import Rule, rank_of
-from ha_report.diagnosis.subjects import affected_resources, failures_of_each
+from ha_report.diagnosis.subjects import affected_resources, failures_of_each, has_cost_a_node
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
+from ha_report.incident.facts.listing import fact_with_id
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
@@ -19,7 +21,6 @@ from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
-from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.failures import failures, failures_of_resource
 from ha_report.incident.operations.old_records import may_all_be_recovered
@@ -91,7 +92,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             is_advice=finding.claim.depth == Depth.ADVICE,
             severity=SEVERITIES.index(_severity(incident, finding)),
             outage=outage,
-            spared_nodes=outage > Outage.NONE and not tells_loss_of_node(incident, finding),
+            spared_nodes=outage > Outage.NONE and not has_cost_a_node(incident, finding),
             later_incidents=later.get(id(finding), 0) if outage > Outage.NONE else 0,
             confidence=rank_of(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
@@ -148,7 +149,7 @@ def _outage(
         return Outage.NONE
     if finding.claim.over_us is not None:
         return Outage.OVER
-    name = base_name(finding.resource or "")
+    name = "" if _is_failed_fencing(incident, finding) else base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
     impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
     is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
@@ -170,6 +171,11 @@ def _outage(
         return Outage.NONE
     is_missing = name in multi_node_resources(incident) and finding.node in places.stopped
     return Outage.INSTANCE_IS_MISSING if is_missing else Outage.OVER
+
+
+def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
+    """Say whether a claim is about a node that was not fenced, for which it does not matter whether its device runs."""
+    return any(fact_with_id(incident, fact_id).kind is Kind.FENCING_FAILED for fact_id in finding.claim.facts[:1])
 
 
 @per_incident

@@ -3,6 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
+from ha_report.incident.facts.effects import with_effects
+from ha_report.incident.facts.listing import fact_with_id
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.model import Cause
@@ -10,6 +13,8 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source, base_name
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 
@@ -37,6 +42,14 @@ def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
     return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
 
 
+def has_cost_a_node(incident: Incident, finding: Finding) -> bool:
+    """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
+    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts] if fencings(incident) else []
+    return tells_loss_of_node(incident, finding) or any(
+        fact.kind is Kind.FENCED for fact in with_effects(incident, causes)
+    )
+
+
 def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
     """Return for each finding the numbers of the failures that it explains: an error does if it quotes one of their lines."""
     by_line: dict[Source, list[int]] = defaultdict(list)
@@ -45,7 +58,8 @@ def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[fr
             by_line[source].append(number)
     return [
         frozenset(number for line in finding.evidence for number in by_line.get(Source(line.file, line.line), ()))
-        if finding.severity == "error"
+        # The last line of a lost node can be a failure, which the loss does not explain.
+        if finding.severity == "error" and (finding.resource or finding.claim.topic is not Topic.LOST_NODE)
         else frozenset()
         for finding in findings
     ]

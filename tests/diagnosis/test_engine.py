@@ -199,7 +199,7 @@ def test_a_failure_that_repeats_is_one_finding_with_its_count():
             for finding in findings_of(replace(incident, failed_operations=again))
             if finding.severity == "error"
         ]
-    assert "It failed 334 times on node01" in finding.cause
+    assert "failed on node01 334 times" in finding.cause
 
 
 def test_the_same_question_has_the_same_answer(failed):

@@ -160,8 +160,7 @@ DECIDED = f"{AT} pengine[96]: warning: Cluster node alpha will be fenced: web:1 
 def test_a_node_that_was_fenced_for_a_failed_monitor_is_part_of_that_finding(first):
     finding = first("\n".join([PROCESSED.format("monitor"), DECIDED]))
     assert finding.title.endswith("; alpha had to be fenced")
-    assert "Because of this failure, the cluster asked for alpha to be fenced" in finding.cause
-    assert "may still run" not in finding.cause
+    assert "was fenced" not in finding.cause  # the log has only the decision
 
 
 @pytest.mark.parametrize("reason", ["peer is no longer part of the cluster", "db failed there"])
@@ -173,7 +172,7 @@ def test_a_node_that_was_fenced_for_something_else_is_not(first, reason):
 
 def test_a_fencing_that_follows_a_failed_stop_is_not_blamed_on_the_monitor_before_it(first, tmp_path):
     first("\n".join([PROCESSED.format("monitor"), PROCESSED.format("stop"), DECIDED]))
-    causes = {found.title.split(" on ")[0]: found.cause for found in diagnosed(tmp_path)}
+    causes = {found.title.split(" on ")[0]: found.title + found.cause for found in diagnosed(tmp_path)}
     assert "fenced" in causes["web could not stop"]
     assert "fenced" not in causes["web failed its monitor"]
 

@@ -134,7 +134,7 @@ Failed Resource Actions:
 
 def test_after_a_primary_failed_it_is_clear_whether_a_replica_took_over(tmp_path):
     [lost, *_] = findings(tmp_path, *PRIMARY.format("Master", "Slaves").splitlines())
-    assert "No other instance of db is promoted: node02 is running it unpromoted" in lost.cause
+    assert "The unpromoted instance of db on node02 has not taken over" in lost.cause
     assert any(step.startswith("Keep the data of the crashed server") for step in lost.remedy)
     [replaced, *_] = findings(tmp_path, *PRIMARY.format("Slave", "Masters").splitlines())
     assert "db is promoted on node02" in replaced.cause
@@ -313,7 +313,7 @@ def test_a_failure_without_a_time_is_older_than_the_status_that_lists_it(tmp_pat
         "Failed actions:",
         "    fs_a_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
     )[0]
-    assert "fs_a is not running anywhere. node02 is in standby and cannot run it." in found.cause
+    assert "fs_a is not running anywhere. node02 is in standby." in found.cause
     assert any("online node02" in line for line in found.remedy)
 
 
