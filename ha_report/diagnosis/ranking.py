@@ -154,7 +154,8 @@ def _outage(
     impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
     is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
     is_back = not name and node_is_up and not is_untried
-    if is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back:
+    has_recovered = is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back
+    if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
         return Outage.OVER
     if impaired and name not in restarted:
         is_held_anyway = name in held and finding.claim.topic != Topic.HELD_BACK

@@ -189,7 +189,7 @@ def test_a_monitor_and_the_start_after_it_that_fail_for_one_reason_are_one_findi
     monitor = failed_start("node02", said, minute=4).replace("start operation", "monitor operation")
     finding = examine(said, more_log=("", monitor), **files)
     assert finding.title == f"books could not start on node02: {title}"
-    assert "Before that, at 02:04:30, its monitor failed on node02" in finding.cause
+    assert "on node02 at 02:04:30, for the same reason" in finding.cause
 
 
 @pytest.mark.parametrize(("said", "path"), [("./seal.db must be writable", "/var/lib/tally/seal.db"), ("tallyd not found", "/opt/bin/tallyd")])  # fmt: skip

@@ -13,10 +13,10 @@ CASES = Path(__file__).parents[1] / "data" / "rules"
 @pytest.mark.parametrize(
     ("case", "words", "aspect"),
     [
-        ("network-link-lost/positive", "lost contact with node01", Aspect.CAUSE),
-        ("network-link-lost/positive", "stopped its resources", Aspect.IMPACT),
-        ("split-brain/positive", "When the nodes reconnected", Aspect.IMPACT),
-        ("daemon-died/positive", "restarted", Aspect.IMPACT),
+        ("network-link-lost/positive", "kept running, so", Aspect.CAUSE),
+        ("network-link-lost/positive", "lost quorum", Aspect.IMPACT),
+        ("split-brain/positive", "The split ended", Aspect.IMPACT),
+        ("daemon-died/positive", "restarted", Aspect.MEANING),
         ("fenced-alive/positive", "Either the node came back", Aspect.OPEN),
         ("node-hung/positive-composed", "resources themselves", Aspect.RULED_OUT),
         ("started-outside/positive", "wrongly reports", Aspect.OPEN),

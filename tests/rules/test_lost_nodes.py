@@ -27,7 +27,7 @@ def everything(found):
 def test_corosync_alone_names_a_lost_node_by_its_id(tmp_path, lines):
     [first, *others] = findings(tmp_path, *lines)
     assert (first.rule, first.severity, first.node) == ("node-lost", "error", None)
-    assert first.title.startswith("node 2 was lost by 10:00:")
+    assert first.title.startswith("node 2 was lost at or before 10:00:")
     assert f"{first.time:%T}" == "10:00:40"
     assert "No node was lost" not in everything(others)
 
@@ -46,7 +46,7 @@ def test_a_node_that_left_with_a_message_was_not_lost(tmp_path):
 
 def test_a_node_without_quorum_is_not_sure_that_the_other_is_down(tmp_path):
     first = findings(tmp_path, LINK, NO_LINK, LEFT, NO_QUORUM)[0]
-    assert first.title == "red lost contact with node 2 by 10:00:40; red lost quorum"
+    assert first.title == "red lost contact with node 2 at or before 10:00:40; red lost quorum"
     assert "If node 2 is only cut off, it may still be running" in first.cause
 
 
@@ -55,7 +55,7 @@ def test_pacemaker_tells_the_name_of_the_id_that_corosync_lost(tmp_path):
         "May  4 10:00:41 red pacemaker-controld[9]:  notice: Node blue state is now lost\n"
     )
     lost = [finding.title for finding in findings(tmp_path, UNCLEAN, LEFT) if finding.rule == "node-lost"]
-    assert lost == ["blue was lost by 10:00:41: it crashed, froze, or lost power or its network"]
+    assert lost == ["blue was lost at or before 10:00:41: it crashed, froze, or lost power or its network"]
 
 
 def test_a_link_that_came_back_lost_no_node_and_is_named(tmp_path):
@@ -93,7 +93,7 @@ NOT_FENCED = (49, FENCED[1].replace("OK (complete)", "Error occurred (complete)"
     ("lines", "said", "may_run"),
     [
         ((LOST,), "blue is out of the cluster.", True),
-        ((LOST, NOT_FENCED), "blue has not been fenced.", True),
+        ((LOST, NOT_FENCED), "The fencing of blue has not", True),
         ((LOST, FENCED), "blue was fenced by red at 10:00:49.", False),
     ],
 )

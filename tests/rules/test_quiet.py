@@ -98,7 +98,7 @@ def test_a_snapshot_alone_tells_that_a_node_could_not_be_fenced(tmp_path):
     shutil.copy(DATA / "fencing-failed" / "positive" / "node01" / "crm_mon.txt", tmp_path)
     [first] = errors(diagnosed_copy(tmp_path))
     assert (first.rule, first.node) == ("fencing-failed", "node02")
-    assert "Fencing was attempted 3 times" in first.cause
+    assert "The fencing of node02 failed 3 times" in first.cause
 
 
 def test_fencing_that_failed_before_the_node_came_back_is_no_error(tmp_path):
@@ -109,7 +109,7 @@ def test_fencing_that_failed_before_the_node_came_back_is_no_error(tmp_path):
     findings = diagnosed_copy(tmp_path)
     assert errors(findings) == []
     [failed] = [finding for finding in findings if finding.rule == "fencing-failed"]
-    assert "node02 is a member of the cluster." in failed.cause
+    assert failed.claim.over_us is not None
 
 
 @pytest.mark.parametrize("time", ["2024/09/07_15:44:19", "Sep 07 15:44:19"])

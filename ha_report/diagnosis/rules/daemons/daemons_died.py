@@ -21,7 +21,7 @@ from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.listing import during
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Claim, Finding
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.present import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, base_name
@@ -95,7 +95,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             signal=signal,
         ),
         cause=Phrase.joined(_cause(node, daemon, again, hung)),
-        parts=tuple(fact_parts(incident, effects, Aspect.IMPACT)),
+        parts=(*fact_parts(incident, effects, Aspect.IMPACT), Part(Aspect.MEANING, Phrase.joined(_response(again)))),
         node=node,
         time=utc(first.time_us),
         evidence=joined(
@@ -131,6 +131,9 @@ def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event])
         yield Phrase(
             "{daemon} had not responded, so pacemakerd killed it. It hung, or the machine was frozen.", daemon=daemon
         )
+
+
+def _response(again: list[Event]) -> Iterator[str]:
     if any(event.kind == "daemon-given-up" for event in again):
         yield Phrase("It exited too often, so the cluster stopped restarting it.")
     elif any(event.kind == "daemon-respawned" for event in again):

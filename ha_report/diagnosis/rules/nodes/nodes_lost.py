@@ -28,7 +28,7 @@ from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topi
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.boot_ends import Ending
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.present import rejoined_after_boot, starts_under_way
+from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
 from ha_report.incident.node_trouble import trouble_of_episode
@@ -113,11 +113,17 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
         claim=Claim(
             depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,
             resources=_to_be_moved(incident, episode),
-            over_us=rejoined_after_boot(incident, episode.node, departure.time_us),
+            over_us=_superseded_us(incident, episode),
             includes_quorum=quorum is not None,
             facts=ids_of(episode.fact, quorum),
         ),
     )
+
+
+def _superseded_us(incident: Incident, episode: Episode) -> int | None:
+    """Return when a node rejoined that is away again at the end, which this loss then does not explain."""
+    end = episode.fact.end
+    return end.latest_us if end and is_node_up(incident, episode.node) is False else None
 
 
 def _severity(episode: Episode) -> str:
