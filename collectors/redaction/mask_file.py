@@ -15,6 +15,7 @@ from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.patterns.command_lines import OF_PROCESS, OF_UNIT
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import OF_CALL, OF_LOGIN
+from collectors.redaction.patterns.rejected_lines import OF_REJECTED
 from collectors.redaction.patterns.resource_arguments import OF_PARAMETER
 from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.masking import OF_SERVICE, SettingsMask, passwords_in
@@ -27,7 +28,7 @@ LONGEST = 8 << 20  # bytes of a secret, at most
 HEAD = 4096  # bytes that show whether a file is text
 CIB = when_used(rb"<cib\b")
 WHOLE = "the whole file"
-BY_PLACE = (OF_UNIT, OF_PROCESS, OF_PARAMETER, OF_CALL, OF_LOGIN)  # most of these values are ordinary words
+BY_PLACE = (OF_UNIT, OF_PROCESS, OF_PARAMETER, OF_CALL, OF_LOGIN, OF_REJECTED)  # most of these are ordinary words
 
 Spans = Callable[[bytes], list[Secret]]
 Read = Callable[[int], bytes]

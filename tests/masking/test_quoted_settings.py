@@ -44,7 +44,7 @@ def outputs(source, report):
 def test_the_line_that_a_service_rejects_is_quoted_with_its_mask(tmp_path, lines, quoted):
     source = bundle(tmp_path / "in", [REJECTS], {"node01/service_config.txt": configuration(lines)})
     found = outputs(source, tmp_path / "report")
-    assert f"line 2 of /etc/shop/shop.conf, {quoted}" in " ".join(found["show"].split())
+    assert f"Line 2 of /etc/shop/shop.conf is {quoted}" in " ".join(found["show"].split())
     assert [name for name, text in found.items() if "sunflower" in text] == []
     assert "sunflower" in run("show", "--no-redact", source)
 
@@ -79,3 +79,38 @@ def test_a_redacted_bundle_still_shows_whether_the_nodes_have_one_password(tmp_p
     shown = " ".join(run("show", tmp_path / "out").split())
     assert ('/etc/shop/shop.conf has "password = ******~' in shown) == differs
     assert "sunflower" not in shown
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        ">>> 'requirepas sunflower'",
+        ">>> 'masterauht \"a sunflower\"'",
+        "parsing [/etc/shop/shop.cfg:9] : error in 'stats auth ops:sunflower'",
+        'unknown setting "db_pasword = sunflower" in /etc/shop/shop.conf:3',
+        "can't parse line 4: `auth_pas sunflower'.",
+        "/etc/shop/shop.yml:2: unexpected 'salt: sunflower'",
+        "FATAL: Bungled /etc/shop/shop.conf line 9: cachemgr_paswd sunflower all",
+    ],
+)
+def test_a_secret_in_a_rejected_line_is_masked_without_the_file(tmp_path, error):
+    source = bundle(tmp_path / "in", [f"shop[900]: error: {error}"], {})
+    assert "sunflower" in run("show", "--all", "--no-redact", source)
+    run("redact", source, tmp_path / "out")
+    found = outputs(source, tmp_path / "report") | {"log": (tmp_path / "out/node01/journal.log").read_text()}
+    assert [name for name, text in found.items() if "sunflower" in text] == []
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        ">>> 'maxmemory 2gigs'",
+        "parsing [/etc/shop/shop.cfg:9] : 'stats auth' needs a 'user' in section 'sunflower'",
+        'line 3: cannot use "ssl_key /etc/ssl/shop.key"',
+        'line 3: the server said "authentication failed"',
+        "line 3: error in 'password_encryption sunflower'",
+    ],
+)
+def test_a_rejected_line_without_a_secret_stays(tmp_path, error):
+    run("redact", bundle(tmp_path / "in", [f"shop[900]: {error}"], {}), tmp_path / "out")
+    assert error in (tmp_path / "out/node01/journal.log").read_text()

@@ -8,6 +8,7 @@ from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
 from collectors.redaction.patterns.sudo_commands import SUDO
@@ -23,6 +24,7 @@ SECRET_PATTERNS = (
     *COMMAND_LINES,
     *RESOURCE_ARGUMENTS,
     *LOGGED_CALLS,
+    *REJECTED_LINES,
     *SUDO,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),

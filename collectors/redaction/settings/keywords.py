@@ -113,15 +113,16 @@ def resembles_keyword(text: str) -> bool:
 
 
 def _is_misspelt(word: str) -> bool:
-    return _SHORTEST_MISSPELT <= len(word) <= _LONGEST and not _nearly_keywords().isdisjoint(_with_a_letter_less(word))
+    return _SHORTEST_MISSPELT <= len(word) <= _LONGEST and not _nearly_keywords().isdisjoint(with_a_letter_less(word))
 
 
 @cache
 def _nearly_keywords() -> frozenset[str]:
     return frozenset(
-        near for word in _keywords() if len(word) > _SHORTEST_MISSPELT for near in _with_a_letter_less(word)
+        near for word in _keywords() if len(word) > _SHORTEST_MISSPELT for near in with_a_letter_less(word)
     )
 
 
-def _with_a_letter_less(word: str) -> list[str]:
+def with_a_letter_less(word: str) -> list[str]:
+    """Return a word, and its forms that lack one letter: two words that share a form differ by one slip."""
     return [word, *(word[:place] + word[place + 1 :] for place in range(len(word)))]
