@@ -25,13 +25,13 @@ def test_a_property_that_only_an_older_cib_has_was_deleted(read):
     assert properties_of(read(files=files)) == {"stonith-enabled": "false"}
 
 
-def test_a_later_excerpt_adds_to_the_properties_of_a_cib(read):
+def test_a_cib_wins_over_an_excerpt(read):
     files = {
         "a/cib.xml": cib(0, {"maintenance-mode": "true"}),
         "b/crm.txt": f"{WEB}\nproperty stonith-enabled=false\n",
         "b/status.txt": status(),
     }
-    assert properties_of(read(files=files)) == {"maintenance-mode": "true", "stonith-enabled": "false"}
+    assert properties_of(read(files=files)) == {"maintenance-mode": "true"}
 
 
 def test_the_cib_of_a_node_whose_cluster_is_stopped_counts_last(read):

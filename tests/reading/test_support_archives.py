@@ -103,3 +103,13 @@ def test_the_job_of_a_timer_is_found_by_its_description(tmp_path):
     }
     with read_incident([str(write(tmp_path, files))], None, print) as (incident, _):
         assert [job.name for job in jobs_before(incident, failures(incident)[0])[0]] == ["Rotate log files"]
+
+
+def test_a_node_keeps_its_name_where_crm_report_lists_its_address(tmp_path):
+    members = "Quorum information\n    Nodeid      Votes Name\n         1          1 {}\n"
+    files = {
+        "sos_commands/corosync/corosync-quorumtool_-s": members.format("node01"),
+        "sos_commands/pacemaker/crm_report/node02/corosync.quorum": members.format("192.0.2.1"),
+        "var/log/messages": "Nov 23 02:00:00 node02 corosync[9]:   [KNET  ] link: host: 1 link: 0 is down\n",
+    }
+    assert "node01" in findings_of(read(write(tmp_path, files))[0])[0].title

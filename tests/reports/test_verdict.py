@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.configuration import Configuration, ConfiguredResource
 from ha_report.incident.finding import Claim, Depth, Topic
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
+from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
 from reports import terminal
 from reports.build_report import build_report
 from tests.reports.incidents import (
@@ -234,6 +234,7 @@ def test_what_happened_says_more_than_that_no_operation_failed():
 def test_files_without_a_message_are_said_to_have_none():
     made = with_target_roles(IP, stopped=[])
     made.event_rows = made.event_rows[:0]
+    made.inputs = [InputFile("hosts", format="hosts")]
     assert verdict(made).cause.startswith("The files contain no cluster messages. ")
 
 

@@ -11,6 +11,7 @@ from ha_report.incident.event_lookups import any_between, between, events_of, wr
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.tolerances import CLOCKS, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
 GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
@@ -87,7 +88,9 @@ def node_names(incident: Incident) -> dict[str, str]:
     names |= dict(_ids_and_names(incident))
     for file in incident.facts:
         if isinstance(file.facts, StackFacts):
-            names |= {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
+            listed = {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
+            # crm_report has corosync-quorumtool print addresses in place of names.
+            names |= {number: name for number, name in listed.items() if number not in names or not ip_of(name)}
     return names | (_last_name(incident, names) or _last_member(incident, names))
 
 
