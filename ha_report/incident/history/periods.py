@@ -9,7 +9,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import multi_node_resources
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_about, events_of
+from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.intentions import REMOVED, unwanted_times
 from ha_report.incident.history.log_times import LogTimes
@@ -37,16 +37,15 @@ from ha_report.incident.history.statuses import (
     statuses,
     with_recorded_begin,
 )
+from ha_report.incident.history.stop_causes import StopCauses
 from ha_report.incident.history.switches import has_left_running
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_line, silent_since
 from ha_report.incident.tolerances import (
     CLOCKS,
     COLLECTION,
-    DECISION,
-    LONGEST_STOP,
+    NEW_MEMBERSHIP,
     ONE_GATHERING,
     ROUNDING,
     STATUS_AGE,
@@ -62,9 +61,6 @@ _AFTER_NODE = {
     Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
     Membership.UNKNOWN: (State.UNKNOWN, None),
 }
-_SHUTDOWNS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
-_DEPENDS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
-_ENDING = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 
 
 class History(NamedTuple):
@@ -94,7 +90,7 @@ def history_of(incident: Incident) -> History:
     results = result_observations(incident, times)
     results += _only_recorded(incident, results, times)
     nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
-    recorder = _Recorder(incident, times, _Causes(incident, unwanted, node_modes))
+    recorder = _Recorder(incident, times, StopCauses(incident, unwanted, node_modes))
     for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
@@ -161,50 +157,10 @@ def _stopped_answering_us(incident: Incident, left: Departure) -> int:
     return min(max(silent_since(incident, left), (last.time_us or 0) + 1 if last else 0), left.time_us)
 
 
-class _Causes:
-    """Finds the cause of a stop among requests and the scheduler's plans."""
-
-    def __init__(
-        self, incident: Incident, unwanted: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
-    ) -> None:
-        self._incident = incident
-        self._unwanted, self._modes = (
-            {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
-            for by_name in (unwanted, modes)
-        )
-
-    def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> Cause | None:
-        """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
-        begin_us = max(running_since_us, time_us - LONGEST_STOP)
-        indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
-        if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
-            return Cause.REQUEST
-        if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
-            return Cause.REQUEST
-        plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
-        plan = next((plan for plan in reversed(plans) if plan.operation in _ENDING), None)
-        return None if plan is None else self._of_plan(plan)
-
-    def _of_plan(self, plan: Event) -> Cause | None:
-        time_us = plan.time_us or 0
-        if plan.operation == "Recover":
-            return Cause.FAILURE
-        if (plan.reason or "").startswith(_DEPENDS):
-            return Cause.DEPENDENCY
-        changes = between(events_of(self._incident, "cib-changed"), time_us - DECISION, time_us)
-        if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
-            return Cause.REQUEST  # a move or a ban
-        return None if plan.operation == "Restart" else Cause.PLACEMENT
-
-
-def _is_about(event: Event, node: str) -> bool:
-    return (event.writer if event.kind == "stack-stopping" else event.node) == node
-
-
 class _Recorder:
     """Begins, confirms and ends periods."""
 
-    def __init__(self, incident: Incident, times: LogTimes, causes: _Causes) -> None:
+    def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
         self.periods: dict[str, dict[str, list[Period]]] = {}
         self._incident = incident
         self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
@@ -293,9 +249,13 @@ class _Recorder:
                 self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=Cause.LOST_NODE))
 
     def _add_shown(self, status: Status, observation: Observation) -> None:
-        if observation.cause == Cause.LOST_NODE and self._membership.get(observation.node) == Membership.CUT_OFF:
+        membership = self._membership.get(observation.node)
+        if observation.cause == Cause.LOST_NODE and membership == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last(observation.resource, observation.node)
+        is_recent = before is not None and status.order_us - (before.begin_us or 0) <= NEW_MEMBERSHIP
+        if observation.cause == Cause.LOST_NODE and membership == Membership.FENCED and is_recent:
+            return  # it does not yet show the fencing
         if before is not None and observation.cause == Cause.FAILURE and self._is_found_stopped(before, status):
             observation = observation._replace(state=State.STOPPED)
         if before is not None and before.state == observation.state:

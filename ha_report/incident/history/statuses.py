@@ -68,20 +68,38 @@ class Status(NamedTuple):
 def statuses(incident: Incident) -> tuple[Status, ...]:
     """Return the statuses in order of time, those without a time last."""
     saved, fencing = _saved_inputs(incident), not fencing_is_off(incident)
-    collected = {file.file: file.time_us for file in incident.facts}
+    collected = _times_of_collection(incident)
     found = [
         _status(snapshot, _time_of(snapshot, saved, collected), last_views(incident), is_fencing_on=fencing)
         for snapshot in incident.snapshots
         if snapshot.shows_state
     ]
     # An output without a time, as of crm_simulate, adds nothing to the XML of crm_mon beside it, and may be older.
-    with_xml = {_folder(each) for each in found if each.time_us and each.snapshot.format == "crm_mon-xml"} - {""}
-    datable = [each for each in found if each.time_us is not None or not (each.is_cib or _folder(each) in with_xml)]
+    with_xml = {_folder(each.file) for each in incident.snapshots if each.time_us and each.format == "crm_mon-xml"} - {
+        ""
+    }
+    datable = [
+        each
+        for each in found
+        if each.time_us is not None or not (each.is_cib or _folder(each.snapshot.file) in with_xml)
+    ]
     return tuple(sorted(datable or found, key=_order))
 
 
-def _folder(status: Status) -> str:
-    return status.snapshot.file.rpartition("/")[0]
+def _folder(file: str) -> str:
+    return file.rpartition("/")[0]
+
+
+def _times_of_collection(incident: Incident) -> dict[str, int | None]:
+    """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
+    found = {file.file: file.time_us for file in incident.facts}
+    outputs = grouped((each for each in incident.snapshots if each.format != "cib"), lambda each: _folder(each.file))
+    for cib in incident.snapshots:
+        if cib.format == "cib" and cib.time_us is None and (last_us := found.get(cib.file)):
+            since_us = max(last_us - ONE_GATHERING, cib.last_operation_us or 0)
+            beside = (each.time_us or 0 for each in outputs.get(_folder(cib.file), ()))
+            found[cib.file] = min([last_us, *(time_us for time_us in beside if time_us >= since_us)])
+    return found
 
 
 def _order(status: Status) -> tuple[int, int, int]:
