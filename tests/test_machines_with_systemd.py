@@ -70,7 +70,7 @@ def test_a_node_that_booted_before_its_peer_missed_it_was_fenced_and_not_cut_off
 
 def test_the_change_just_before_the_links_went_down_is_named():
     first = report_of("package-takes-the-link-down")["findings"][0]
-    assert "at 04:52:59" in first["title"]
+    assert "between 04:52:47 and 04:52:59" in first["title"]
     assert "installed the package acme-netconf on node02" in first["title"]
     assert "ring buffer settings to eth0" in first["cause"]
     assert first["confidence"] != "certain"

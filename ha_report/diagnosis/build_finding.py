@@ -17,6 +17,8 @@ from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.finding import Aspect, Finding, Part, Tested
 from ha_report.incident.history.downtime import is_history
@@ -259,8 +261,9 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
 
 
 def _and_fenced(incident: Incident, failures: list[Failure]) -> str:
-    """Return the end of a title for on-fail=fence; after a failed stop or demote, fencing is the default."""
-    unusual = (failure for failure in failures if failure.operation not in ("stop", "demote"))
+    """Return the end of a title for on-fail=fence; after a failed stop or demote only if no fact tells the fencing."""
+    is_told = bool(facts_of(incident, Kind.FENCING_REQUESTED))
+    unusual = (failure for failure in failures if not (is_told and failure.operation in ("stop", "demote")))
     nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(incident, failure)]
     return Phrase("; {nodes} had to be fenced", nodes=listed(nodes)) if nodes else ""
 

@@ -48,7 +48,7 @@ def test_the_first_finding_names_the_cause_and_its_first_step_acts_on_it(name):
 def test_a_failed_monitor_and_the_stop_that_followed_it_are_one_finding(name, resource):
     [finding] = [each for each in findings(name) if each.resource == resource and each.severity == "error"]
     assert "could not stop" in finding.title
-    assert re.search(r"monitor[^.]* on node01[^.]*, for the same reason", finding.cause)
+    assert re.search(r"health check[^.]* on node01[^.]*, for the same reason", finding.cause)
 
 
 def test_an_edit_for_another_resource_is_not_listed():

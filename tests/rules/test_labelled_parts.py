@@ -15,7 +15,7 @@ CASES = Path(__file__).parents[1] / "data" / "rules"
     [
         ("network-link-lost/positive", "kept running, so", Aspect.CAUSE),
         ("network-link-lost/positive", "lost quorum", Aspect.IMPACT),
-        ("split-brain/positive", "The split ended", Aspect.IMPACT),
+        ("split-brain/positive", "regained contact", Aspect.IMPACT),
         ("daemon-died/positive", "restarted", Aspect.MEANING),
         ("fenced-alive/positive", "Either the node came back", Aspect.OPEN),
         ("node-hung/positive-composed", "resources themselves", Aspect.RULED_OUT),

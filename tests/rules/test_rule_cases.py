@@ -136,7 +136,7 @@ def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_o
 
 def test_a_bar_that_failure_timeout_has_ended_is_not_said_to_last():
     [died] = errors(diagnosed_copy(DATA / "service-died" / "positive-expired"))
-    assert "It was banned from node01 until 13:59:27." in died.cause
+    assert "The ban of r_app from node01 ended at 13:59:27." in died.cause
     assert "until a clean-up" not in died.cause
 
 
@@ -166,17 +166,17 @@ def test_a_failure_that_only_the_status_tells_of_and_that_is_over_is_no_riddle()
 @pytest.mark.parametrize(
     ("case", "rule", "said"),
     [
-        ("daemon-died/positive-hung", "daemon-died", "Because of this, these operations could not run: stop of r_app."),
-        ("daemon-died/positive-node-lost", "daemon-died", "The other nodes considered node02 lost at 14:08:49"),
+        ("daemon-died/positive-hung", "daemon-died", "r_app failed to stop on node02"),
+        ("daemon-died/positive-node-lost", "daemon-died", "node01 lost contact with node02 at or before 14:08:49"),
         ("agent-missing/positive-no-permission", "agent-missing", "cannot be executed"),
         ("status-disagrees/positive-down", "status-disagrees", "the agent's monitor checks only that"),
         (
             "split-brain/positive-keys",
             "split-brain",
-            "corosync has been unable to decrypt the packets from the other node",
+            "corosync cannot decrypt the packets from the other node",
         ),
-        ("fencing-failed/positive-hung", "fencing-failed", "node02 stays UNCLEAN"),
-        ("fencing-failed/positive-glue", "fencing-failed", "Fencing was attempted at 06:26:47."),
+        ("fencing-failed/positive-hung", "fencing-failed", "cannot be recovered until node02 is fenced"),
+        ("fencing-failed/positive-glue", "fencing-failed", "The fencing of node01 failed at 06:26:47."),
     ],
 )
 def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):

@@ -155,7 +155,7 @@ def test_what_waits_for_a_resource_that_failed_is_named_with_it(tmp_path):
     shown = status(resources=WEB.format("Stopped") + DB.format("Stopped"))
     first = findings(tmp_path, crm=configuration, status=shown + failed)[0]
     assert first.resource == "db"
-    assert "web depends on it and is also stopped." in first.cause
+    assert "db and web are not running anywhere." in first.cause
 
 
 NOT_RUNNING = {

@@ -95,7 +95,10 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             signal=signal,
         ),
         cause=Phrase.joined(_cause(node, daemon, again, hung)),
-        parts=(*fact_parts(incident, effects, Aspect.IMPACT), Part(Aspect.MEANING, Phrase.joined(_response(again)))),
+        parts=(
+            *fact_parts(incident, effects, Aspect.IMPACT),
+            Part(Aspect.MEANING, Phrase.joined(_response(daemon, again))),
+        ),
         node=node,
         time=utc(first.time_us),
         evidence=joined(
@@ -133,11 +136,11 @@ def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event])
         )
 
 
-def _response(again: list[Event]) -> Iterator[str]:
+def _response(daemon: str, again: list[Event]) -> Iterator[str]:
     if any(event.kind == "daemon-given-up" for event in again):
-        yield Phrase("It exited too often, so the cluster stopped restarting it.")
+        yield Phrase("{daemon} exited too often, so the cluster stopped restarting it.", daemon=daemon)
     elif any(event.kind == "daemon-respawned" for event in again):
-        yield Phrase("It was restarted.")
+        yield Phrase("{daemon} was restarted.", daemon=daemon)
 
 
 def _hung(incident: Incident, daemon: str, death: Event) -> list[Event]:

@@ -1,5 +1,6 @@
 """What the rules on nodes say of a machine that was shut down, or whose log just ends."""
 
+from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.explained_finding import Frame, investigated
@@ -9,8 +10,10 @@ from ha_report.incident.facts.model import Fact
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.boot_ends import BootEnd, Ending
+from ha_report.incident.history.present import Outside, outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.node_trouble import NodeTrouble
+from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 
@@ -41,3 +44,23 @@ def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
     if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
         absent = absent._replace(how=Onset.LOST.value, others=())
     return headline(incident, absent, why)
+
+
+def not_enabled(outside: Outside) -> Phrase:
+    """Return the clause on the units that keep the cluster from starting at boot."""
+    names = [unit.name.removesuffix(".service") for unit in outside.disabled]
+    if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:
+        return Phrase.counted("{units} is masked", "{units} are masked", len(masked), units=listed(masked))
+    return Phrase.counted(
+        "{units} is not enabled at boot", "{units} are not enabled at boot", len(names), units=listed(names)
+    )
+
+
+def why_outside(incident: Incident, end: BootEnd | None) -> Iterator[Part]:
+    """Yield why the cluster did not start after a boot, if its units show that."""
+    outside = outside_cluster(incident, end.boot.node) if end else None
+    if end and outside and outside.boot == end.boot and outside.disabled:
+        yield Part(
+            Aspect.MEANING,
+            Phrase("{node} does not rejoin by itself: {why}.", node=end.boot.node, why=not_enabled(outside)),
+        )

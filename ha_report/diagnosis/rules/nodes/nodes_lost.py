@@ -14,7 +14,7 @@ from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import lonely_nodes
-from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end
+from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, why_outside
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.diagnosis.told_facts import headline, ids_of
 from ha_report.incident.event_lookups import (
@@ -108,7 +108,7 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
         references=(
             'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
         ),
-        parts=tuple(_circumstances(incident, episode)),
+        parts=(*_circumstances(incident, episode), *why_outside(incident, episode.boot_end)),
         verify=(watch(incident),),
         claim=Claim(
             depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,

@@ -8,7 +8,13 @@ from ha_report.diagnosis.advice.absent_nodes import look_outside, rejoin
 from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, with_requester_named
+from ha_report.diagnosis.rules.nodes.machine_endings import (
+    loss_headline,
+    not_enabled,
+    silent_end,
+    why_outside,
+    with_requester_named,
+)
 from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
@@ -28,7 +34,6 @@ from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.node_trouble import trouble_of_boot
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
-from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -98,7 +103,7 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
         severity=severity if is_logged else "warning",
         confidence=OPEN_CAUSE,
         title=frame.title_for(why),
-        parts=(silent_end(incident, end),),
+        parts=(silent_end(incident, end), *why_outside(incident, end)),
         node=node,
         time=utc(end.time_us),
         evidence=quotes(incident, [*end.sources, end.boot.source]),
@@ -134,7 +139,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
         system.UNIT_FILE.given(unit=job).on(node),
     )
-    why = _not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
+    why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
         Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
         if outside.is_known
@@ -166,13 +171,3 @@ def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Ite
         sentence = Phrase("The reason for the boot: {why}.", why=request.reason)
         yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))
     yield from fact_parts(incident, [fact_of_boot(incident, boot)], Aspect.IMPACT)
-
-
-def _not_enabled(outside: Outside) -> Phrase:
-    """Return the clause on the units that keep the cluster from starting at boot."""
-    names = [unit.name.removesuffix(".service") for unit in outside.disabled]
-    if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:
-        return Phrase.counted("{units} is masked", "{units} are masked", len(masked), units=listed(masked))
-    return Phrase.counted(
-        "{units} is not enabled at boot", "{units} are not enabled at boot", len(names), units=listed(names)
-    )
