@@ -52,10 +52,13 @@ def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Findi
 def _shut(incident: Incident, episode: Episode) -> Finding:
     departure, trouble = episode.departure, trouble_of_episode(incident, episode)
     sources = trouble.request.sources if trouble.request else ()
+    fact = episode.fact
+    if episode.onset is Onset.UNKNOWN:  # a status had it offline before the lines that prove the shutdown
+        fact = fact._replace(how=Onset.REQUEST.value)
     draft = Finding(
         severity="notice",
         confidence="certain" if trouble.request else "likely",
-        title=headline(incident, episode.fact),
+        title=headline(incident, fact),
         node=episode.node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(incident, [*sources, *departure.proof[:4], departure.reports[0]]),
@@ -63,7 +66,7 @@ def _shut(incident: Incident, episode: Episode) -> Finding:
         verify=(watch(incident),),
         claim=Claim(facts=ids_of(episode.fact)),
     )
-    return with_requester_named(incident, draft, trouble, episode.fact)
+    return with_requester_named(incident, draft, trouble, fact)
 
 
 def _bring_back(incident: Incident, episode: Episode) -> tuple[str, ...]:
