@@ -102,7 +102,7 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
     failure = _recent_failure(incident, finding)
     triggered = with_trigger(incident, finding, troubles.of_failure(incident, failure)) if failure else None
     finding = triggered or _with_touching(incident, finding)
-    return finding._replace(title=fitted(finding.title))
+    return finding._replace(title=fitted(incident, finding.title))
 
 
 def _recent_failure(incident: Incident, finding: Finding) -> Failure | None:

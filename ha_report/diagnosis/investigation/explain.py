@@ -236,7 +236,7 @@ def _concerns(incident: Incident, trouble: Trouble, line: Statement) -> bool:
     ):
         return True
     values = (parameters_of(incident, trouble.resource or "") or {}).values()
-    things = (*trouble.speakers, *(value for value in values if "/" in value or "." in value))
+    things = (trouble.resource or "", *trouble.speakers, *(value for value in values if "/" in value or "." in value))
     return any(has_name(line.words, thing) or line.speaker in thing.split("/") for thing in things)
 
 

@@ -3,12 +3,15 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.system_facts import SystemFacts
 from ha_report.translation import Phrase, with_words, words_in
 
 LONGEST_HEADLINE = 140
 _SHORTEST_QUOTATION = 30
-_DEEP_PATH = when_used(r"(?<![\w:/.=])(?:/[\w.@+-]+){2,}(/[\w.@+-]+)")
+_SHORTEST_SETTING, _MASKED_BY = 12, 32  # characters, as in collectors/redaction/settings/quoted_lines.py
+_DEEP_PATH = when_used(r"(?<![\w:/.=])/(?:etc|usr|var|opt|srv|run|home|mnt|lib|data)(?:/[\w.@+-]+)+(/[\w.@+-]+)")
 _LABEL = when_used(r"(?i)pass|pwd|secret|token|key\W*$|auth|cred")  # by these, a secret is found and masked later
 
 
@@ -26,19 +29,51 @@ def with_occasion(title: str, occasion: str) -> str:
     return title if title.plural else Phrase(title.template, **words)
 
 
-def fitted(title: str) -> str:
+def fitted(incident: Incident, title: str) -> str:
     """Return the fullest form of a title that is short enough; if none is, the title itself."""
-    return next((each for each in _shorter_forms(title) if len(each) <= LONGEST_HEADLINE), title)
+    if len(title) <= LONGEST_HEADLINE:
+        return title
+    quoted = [head for head in _heads_of_settings(incident) if head in title]
+    forms = [_without_end(title), *_shorter_forms(title)] if quoted else _shorter_forms(title)
+    maskable = (each for each in forms if all(_is_still_maskable(head, title, each) for head in quoted))
+    return next((each for each in maskable if len(each) <= LONGEST_HEADLINE), title)
+
+
+@per_incident
+def _heads_of_settings(incident: Incident) -> set[str]:
+    """Return the beginnings of the lines of configurations and units; masking knows a quoted line by its beginning."""
+    facts = [file.facts for file in incident.facts if isinstance(file.facts, SystemFacts)]
+    lines = [line.text for each in facts for file in each.config_files for line in file.lines]
+    lines += [row.value for each in facts for row in each.unit_lines]
+    lines += [row.value.partition("argv[]=")[2].partition(" ; ")[0] for each in facts for row in each.unit_properties]
+    return {line[:_MASKED_BY] for line in lines if len(line) >= _SHORTEST_SETTING}
+
+
+def _is_still_maskable(head: str, title: str, shorter: str) -> bool:
+    """Say whether a shorter title has a setting unchanged from its beginning, up to a marked cut at most."""
+    if head not in shorter:
+        return False
+    whole, rest = (text[text.index(head) :] for text in (title, shorter))
+    kept, cut, after = rest.partition(" …")
+    return whole == rest or (bool(cut) and whole.startswith(kept) and not after.startswith("/"))
+
+
+def _without_end(title: str) -> str:
+    longest, room = _longest_word(title)
+    return with_words(title, lambda word: _beginning(word, room) if word == longest else word)
+
+
+def _longest_word(title: str) -> tuple[str, int]:
+    """Return the longest text that was filled into a title, and how much room there is for it."""
+    longest = max(words_in([title]), key=len, default="")
+    return longest, max(LONGEST_HEADLINE - len(title) + len(longest), _SHORTEST_QUOTATION)
 
 
 def _shorter_forms(title: str) -> Iterator[str]:
-    yield title
-    short = with_words(title, lambda word: _DEEP_PATH.sub(r"…\1", word) if "/" in word else word)  # keeps a TimeWord
+    short = with_words(title, lambda word: _DEEP_PATH.sub(r"…\1", word))
     yield short
     for form in (short, _without_preamble(short)):
-        longest = max(words_in([form]), key=len, default="")
-        room = max(LONGEST_HEADLINE - len(form) + len(longest), _SHORTEST_QUOTATION)
-        yield _with_cut(form, longest, room)
+        yield _with_cut(form, *_longest_word(form))
 
 
 def _with_cut(title: str, quotation: str, room: int) -> str:

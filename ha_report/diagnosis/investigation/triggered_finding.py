@@ -32,7 +32,7 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
     parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
     titles = (with_occasion(finding.title, occasion) for occasion in _occasions(trigger) if trigger.is_named)
     return finding._replace(
-        title=next((title for title in titles if len(fitted(title)) <= LONGEST_HEADLINE), finding.title),
+        title=next((title for title in titles if len(fitted(incident, title)) <= LONGEST_HEADLINE), finding.title),
         parts=(*parts, _part(incident, trigger, trouble)),
         remedy=_steps(incident, finding, trouble, trigger),
     )
