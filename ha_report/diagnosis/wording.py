@@ -103,7 +103,7 @@ def _add_once(
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
-    finding = finding._replace(title=fitted(finding.title))
+    finding = finding._replace(title=fitted(incident, finding.title))
     told: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
         if part not in told and not (

@@ -52,7 +52,7 @@ def test_the_reason_is_taken_from_the_log_of_that_service_node_and_day(tmp_path,
     [
         ("kernel: ledgerfs: superblock is damaged", "ledgerfs: superblock is damaged"),
         ("kernel: ledgerfs: request timed out", UNKNOWN),
-        ("ledgerd[72]: licence has expired", "licence has expired"),
+        ("ledgerd[72]: licence has expired", UNKNOWN),  # it names nothing of the resource
         ("sshd[72]: Invalid user admin", UNKNOWN),
     ],
 )
@@ -80,3 +80,8 @@ def test_a_log_of_any_length_shows_that_a_stop_waits_for_an_unmanaged_resource(t
     stopping = "May  4 07:00:00 red systemd[1]: Stopping Pacemaker High Availability Cluster Manager..."
     found = findings(tmp_path, {"status.txt": status, "messages": [stopping, *NOISE[:others]]})
     assert [finding.severity for finding in found if finding.resource == "web"] == ["error"]
+
+
+def test_an_unrelated_error_is_mentioned_where_nothing_else_is_known(tmp_path):
+    lines = [*NOISE, "May  4 09:59:58 red ledgerd[72]: licence has expired", FAILED]
+    assert "may also be relevant: licence has expired" in findings(tmp_path, {"red/messages": lines})[0].cause

@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.investigation.before import onset_of
-from ha_report.diagnosis.investigation.headlines import fitted
 from ha_report.diagnosis.investigation.symptom_match import names_a_cause
 from ha_report.diagnosis.investigation.triggered_finding import with_trigger
 from ha_report.files.safe_regex import when_used
@@ -94,15 +93,14 @@ class _Subject(NamedTuple):
 
 
 def with_changes(incident: Incident, finding: Finding) -> Finding:
-    """Return a finding with its trigger, or else with the changes that touch it; a failure gets a short headline."""
+    """Return a finding with its trigger, or else with the changes that touch it."""
     if finding.claim.topic is not Topic.FAULT or base_name(finding.resource or "") not in _failures_by_resource(
         incident
     ):
         return _with_touching(incident, finding)
     failure = _recent_failure(incident, finding)
     triggered = with_trigger(incident, finding, troubles.of_failure(incident, failure)) if failure else None
-    finding = triggered or _with_touching(incident, finding)
-    return finding._replace(title=fitted(incident, finding.title))
+    return triggered or _with_touching(incident, finding)
 
 
 def _recent_failure(incident: Incident, finding: Finding) -> Failure | None:

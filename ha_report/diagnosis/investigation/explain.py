@@ -14,7 +14,8 @@ from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_of_any_program, symptom_in_messages
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.finding import Aspect
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
@@ -78,6 +79,7 @@ def explain(
         (
             *(other for other in faults if _is_worth_telling(other, fault, stated)),
             *([before] if before and before is not cause else ()),
+            *(_of_other_programs(incident, trouble) if is_open and not quoted else ()),
         ),
         reason,
         (*quoted, *(() if known else _other_errors(incident, trouble, reason, of_rule))),
@@ -273,3 +275,18 @@ def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypot
         return stated.status is not Status.SHOWN
     differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)
     return other.status is Status.SHOWN or (fault.status is not Status.SHOWN and differs)
+
+
+def _of_other_programs(incident: Incident, trouble: Trouble) -> list[Hypothesis]:
+    """Return the best error of another program as a coincidence: it may be the service under an unknown name."""
+    line = next((line for line in leads_of(incident, trouble) if not _concerns(incident, trouble, line)), None)
+    if line is None or service_end(incident, trouble):
+        return []
+    sentence = Phrase(
+        "This message from {writer} may also be relevant: {words}.", writer=line.speaker, words=line.words
+    )
+    return [
+        Hypothesis(
+            Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, quotes(incident, [line.source])),)
+        )
+    ]
