@@ -246,7 +246,7 @@ def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruptio
     """Return services with the length and time of their longest interruption."""
     every = [each for own in by_name.values() for each in own]
     longest = max(every, key=_likely_length).whole
-    time = clock_of(incident)(longest.time_us or 0)
+    time = clock_of(incident)(longest.time_us or 0)  # it was surely down then
     words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
     if len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in every}) == 1:
         return Phrase("{names}, {length|} around {time}", **words)

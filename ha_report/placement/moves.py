@@ -11,6 +11,7 @@ from ha_report.incident.facts.model import Kind
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
+from ha_report.incident.story.steps import common_reason
 from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, began
 from ha_report.placement.model import Node, Resource, Role
@@ -162,4 +163,7 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _ENDS or fact.resource in names)
     ]
-    return began(incident, found[-1:], None) if found else None
+    if not found:
+        return None
+    statement, reason = began(incident, found[-1:], None), common_reason(incident, found[-1:])
+    return statement._replace(text=Phrase("{what} ({why})", what=statement.text, why=reason)) if reason else statement

@@ -86,8 +86,8 @@ def test_a_cib_shows_where_a_resource_runs_and_since_when(read):
     assert first_line(incident)[0] == "Nothing is down, nothing to do"
 
 
-def test_a_cib_shows_since_when_a_resource_is_down(read):
-    assert first_line(read(files={"cib.xml": with_history("stop")}))[0] == "Down now: web, since 10:00:10 or earlier"
+def test_a_cib_shows_that_a_resource_was_down_by_its_own_time(read):
+    assert first_line(read(files={"cib.xml": with_history("stop")}))[0] == "Down now: web, since 10:01:40 or earlier"
 
 
 def test_a_cib_without_a_status_has_nothing_down_and_no_node_lost(read):

@@ -82,7 +82,7 @@ def test_each_move_has_its_reason(bundle):
 
 def test_without_inputs_the_log_explains_a_move():
     output = why(ROOT / "ha_report/demo/nic", "r_ip", "--moves").output
-    assert "moved from node02 to node01\n  node02: start of r_ip failed (Unable to find nic or netmask)." in output
+    assert "moved from node02 to node01\n  r_ip failed to start on node02 (Unable to find nic or netmask)." in output
 
 
 @pytest.mark.parametrize(

@@ -32,6 +32,7 @@ FINDING = NO_ROUTE._replace(
         Part(Aspect.RULED_OUT, "It was no slow start."),
         Part(Aspect.OPEN, "The name server may be down."),
         Part(Aspect.IMPACT, "r_ip runs nowhere."),
+        Part(Aspect.MEANING, "No other node can take it over."),
     ),
     remedy=("Add it:", Command("ip address add ADDRESS dev eth1", "changes")),
 )

@@ -57,7 +57,7 @@ def test_fail_counts_stand_with_their_node():
 
 def test_the_story_is_told_in_sentences_with_what_went_wrong_marked():
     text = shown(nic_none(), NO_ROUTE)
-    assert "  02:01:35.575 ! node02: start of r_ip failed ([findif] failed)\n" in text
+    assert "  02:01:35.575 ! r_ip failed to start on node02 ([findif] failed)\n" in text
     assert "  02:01:35.699 + r_ip started on node01\n" in text
 
 

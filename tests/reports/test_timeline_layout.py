@@ -9,6 +9,7 @@ from reports.html.page import render
 from reports.report_data import Bar, Lane, Mark
 from reports.timeline.layout import TimelineLayout, duration_text, ticks
 from reports.timeline.marks import GRAVITY
+from tests.incident.told_facts import NO_FACTS
 from tests.reports.incidents import (
     BEGIN,
     BEGIN_US,
@@ -164,16 +165,14 @@ def test_every_kind_of_mark_is_worded_drawn_and_explained():
         "result",
         "reason",
         "how",
-        "by",
-        "tries",
         "number",
         "status",
-        "change",
         "places",
     )
     words = tuple((name, f"<{name}>") for name in names)
+    of_kind = dict.fromkeys(GRAVITY, (*words, ("sentence", "<sentence>"))) | dict.fromkeys(NO_FACTS, words)
     html = page_with_lanes(
-        *(Lane("n", "node", (), (Mark(second(30), kind, words, (), 3, second(35)),)) for kind in GRAVITY)
+        *(Lane("n", "node", (), (Mark(second(30), kind, of_kind[kind], (), 3, second(35)),)) for kind in GRAVITY)
     )
     titles = re.findall(r'<a class="mark .*?<title>(.*?)</title>', html)
     assert len(titles) == len(GRAVITY)

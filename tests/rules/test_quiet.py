@@ -69,8 +69,8 @@ def test_the_only_address_of_an_interface_is_told():
 def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(case, begin, end):
     with copied(SEED / case) as folder, incident_of(folder) as incident:
         assert [(stay.resource, stay.node) for stay in placement(incident)] == [("p_ip", "node01"), ("p_ip", "node02")]
-        [step] = steps(incident)
-    assert step.sentence == f"p_ip moved from node01 to node02 at some time between {begin} and {end}"
+        [step] = [step for step in steps(incident) if step.facts[0].resource]
+    assert step.sentence == f"p_ip moved from node01 to node02 between {begin} and {end}"
 
 
 @pytest.mark.corpus
@@ -91,7 +91,11 @@ def test_what_could_not_be_stopped_is_not_said_to_run_nowhere():
         if finding.resource == "clvm"
     ]
     assert finding.title.startswith("clvm could not stop on pcmk-2")
-    assert "not running anywhere" not in finding.cause
+    assert [
+        part.sentence
+        for part in finding.parts
+        if part.facts and "clvm " in part.sentence and "running" in part.sentence
+    ] == ["clvm may still be running on pcmk-2."]
 
 
 def test_a_snapshot_alone_tells_that_a_node_could_not_be_fenced(tmp_path):

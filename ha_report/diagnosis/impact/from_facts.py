@@ -38,7 +38,8 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
         Part(Aspect.IMPACT, each.sentence, quotes(incident, each.sources[:_QUOTED]), facts=each.facts)
         for each in _statements(incident, causes)
     )
-    return finding._replace(parts=(*finding.parts, *parts))
+    known = {part.sentence for part in finding.parts}
+    return finding._replace(parts=(*finding.parts, *(part for part in parts if part.sentence not in known)))
 
 
 def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:

@@ -119,9 +119,9 @@ def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bo
 def _on_fail(incident: Incident, failure: Failure) -> str | None:
     """Return the on-fail of a failed operation.  That of a stop is "block" by default where fencing is off."""
     resource, interval_ms = resource_of(incident, failure.resource), failure.first.interval_ms
-    if resource is None or failure.is_probe:
+    if failure.is_probe:
         return None
-    named = [each for each in resource.operations if each.name == failure.operation]
+    named = [each for each in resource.operations if each.name == failure.operation] if resource else []
     settings = {each.on_fail for each in named if interval_ms in (None, each.interval_ms or 0)}
     if failure.operation == "stop" and settings <= {None} and fencing_is_off(incident):
         return "block"

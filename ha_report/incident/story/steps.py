@@ -50,7 +50,7 @@ def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterat
         clock = None if is_exact else clock_of(incident)
         if not is_end:
             statement = began(incident, [_as_it_began(fact) for fact in same], clock)
-            yield Step(time.time_us, kind_of_begin(first), tuple(same), statement, _common_reason(incident, same))
+            yield Step(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
         elif end := ended(same, clock):
             yield Step(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)
 
@@ -60,7 +60,7 @@ def _as_it_began(fact: Fact) -> Fact:
     return fact._replace(end=None) if fact.kind is Kind.DOWN else fact
 
 
-def _common_reason(incident: Incident, facts: Sequence[Fact]) -> str | None:
+def common_reason(incident: Incident, facts: Sequence[Fact]) -> str | None:
     """Return the reason that the agents gave for failures, if it is the same for all."""
     if facts[0].kind is not Kind.FAILED or facts[0].how in ("not running", "timed out"):
         return None

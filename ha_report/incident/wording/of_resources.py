@@ -126,7 +126,7 @@ def _is_down(slots: Slots) -> Phrase:
 
 
 def _was_unseen(slots: Slots) -> Phrase:
-    return Phrase("It is not known whether {resources} kept running", **slots.words)
+    return Phrase("It is not known whether {resources} ran anywhere afterwards", **slots.words)
 
 
 def _is_unseen(slots: Slots) -> Phrase:
