@@ -36,7 +36,16 @@ FINDING = NO_ROUTE._replace(
     ),
     remedy=("Add it:", Command("ip address add ADDRESS dev eth1", "changes")),
 )
-LABELS = ["Cause", "postgres said", "What differs", "What changed", "Ruled out", "Still open", "Impact"]
+LABELS = [
+    "Cause",
+    "postgres said",
+    "What differs",
+    "What changed",
+    "Ruled out",
+    "Still open",
+    "Impact",
+    "What it means",
+]
 DIFFERENCE = Difference(
     "host name", "db.example", (Value("node01", "192.0.2.7", Source(*HOSTS[:2])), Value("node02", MISSING, None)), True
 )

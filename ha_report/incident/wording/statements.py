@@ -24,6 +24,7 @@ _HOLDS = of_resources.HOLDS | of_nodes.HOLDS
 _TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
 _OF_SEVERAL_NODES = (Kind.RAN, Kind.FAILED, Kind.BANNED, Kind.CLEANED_UP, Kind.BOOTED, Kind.ABSENT, Kind.STANDBY)
 _TIMELESS = (Kind.RAN, Kind.BANNED, Kind.HELD, Kind.UNSEEN)  # that these hold is told without "since"
+_WITH_LENGTH = (Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE, Kind.HELD)
 _COUNTED = (Kind.FAILED, Kind.DEVICE_TRIED)  # their end is their last occurrence
 _OPERATIONS = (Kind.RAN, Kind.PROMOTED)
 
@@ -225,14 +226,15 @@ def _worded(
 
 
 def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> Slots:
+    """Return the words for facts.  A report words each fact, so only those are made that its sentence can have."""
     first, names = facts[0], list(dict.fromkeys(fact.resource for fact in facts if fact.resource))
-    slots = Slots(
-        first, some(names), len(names), _nodes(facts), length=for_how_long(around_all([fact.length for fact in facts]))
-    )
+    length = for_how_long(around_all([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
+    slots = Slots(first, some(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots
-    time, last = around_all(times), around_all([fact.end or Bounds() for fact in facts])
-    return slots._replace(when=when(time, clock), since=since(time, clock), last=when(last, clock))
+    time = around_all(times)
+    last = when(around_all([fact.end or Bounds() for fact in facts]), clock) if first.occurrences > 1 else ""
+    return slots._replace(when=when(time, clock), since=since(time, clock) if first.lasts else "", last=last)
 
 
 def stating(text: Phrase, facts: Sequence[Fact]) -> Statement:
