@@ -11,7 +11,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_incident
 
 KINDS = Path(__file__).parent / "data/kinds"
-pytestmark = pytest.mark.parametrize("kind", ["levels", "remote", "qdevice", "paf", "booth"])
+pytestmark = pytest.mark.parametrize("kind", ["levels", "remote", "qdevice", "paf", "booth", "booth-passive"])
 
 
 def bundle(kind):
