@@ -67,11 +67,8 @@ def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str
         return False
     if not failures:
         return True
-    return is_near(
-        row.time,
-        failures,
-        timedelta(microseconds=EXCERPT_AROUND) if row.severity == "error" else timedelta(microseconds=EXCERPT_LEAD_IN),
-    )
+    before_us = EXCERPT_AROUND if row.severity == "error" else EXCERPT_LEAD_IN
+    return is_near(row.time, failures, timedelta(microseconds=before_us))
 
 
 def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:

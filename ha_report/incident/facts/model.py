@@ -67,7 +67,7 @@ class Fact(NamedTuple):
     @property
     def time_us(self) -> int | None:
         """The time at which it stands in a list."""
-        return self.begin.time_us
+        return self.begin.earliest_us if self.begin.latest_us is None else self.begin.latest_us
 
     @property
     def lasts(self) -> bool:
@@ -84,17 +84,10 @@ class Fact(NamedTuple):
         """The least and the most that it lasted, in microseconds; None: the files set no limit, or it has not ended."""
         if self.end is None:
             return Bounds()
-        least = (
-            None
-            if None in (self.begin.latest_us, self.end.earliest_us)
-            else (self.end.earliest_us or 0) - (self.begin.latest_us or 0)
-        )
-        most = (
-            None
-            if None in (self.begin.earliest_us, self.end.latest_us)
-            else (self.end.latest_us or 0) - (self.begin.earliest_us or 0)
-        )
-        return Bounds(least and max(least, 0), most and max(most, 0))
+        (first_begin, last_begin), (first_end, last_end) = self.begin, self.end
+        least = None if last_begin is None or first_end is None else max(first_end - last_begin, 0)
+        most = None if first_begin is None or last_end is None else max(last_end - first_begin, 0)
+        return Bounds(least, most)
 
 
 def numbered(facts: Iterable[Fact]) -> list[Fact]:
@@ -105,7 +98,7 @@ def numbered(facts: Iterable[Fact]) -> list[Fact]:
 
 def order_of(fact: Fact) -> int:
     """Return the key by which facts are in order."""
-    return END_OF_TIME if fact.time_us is None else fact.time_us
+    return fact.begin.latest_us or fact.begin.earliest_us or END_OF_TIME
 
 
 def lines(*shown: Source | Event | None) -> tuple[Source, ...]:

@@ -109,10 +109,11 @@ def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bo
     """Yield the failures of operations with this on-fail, each from its time until the cluster forgot it."""
     for failure, fact in failed_facts(incident).items():
         if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
-            end: Bounds | None = Bounds(None, -1)  # before every run, also one without a time
+            forgotten_us = 0
             for time_us in (microseconds(run.time) if run.time else None for run in failure.operations):
-                if end is not None and (time_us or 0) >= (end.latest_us or END_OF_TIME):
+                if (time_us or 0) >= forgotten_us:
                     end = _end_of_record(incident, failure, time_us)
+                    forgotten_us = (end and end.latest_us) or END_OF_TIME
                     yield fact._replace(begin=at(time_us)), end
 
 

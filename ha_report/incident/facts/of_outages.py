@@ -15,6 +15,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, all_gaps_of
+from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, whereabouts
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.model import Cause
@@ -41,10 +42,14 @@ def _outages(incident: Incident) -> dict[Kind, list[Fact]]:
 def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
     runs, gaps = _Runs(runs_of(incident, Kind.RAN).get(name, [])), all_gaps_of(incident, name)
     stopped = Bounds()
-    for before, gap in zip([None, *gaps], gaps, strict=False):
-        continues = before is not None and before.end_us == gap.begin_us and not runs.begun_at(gap.begin_us)
+    for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
+        continues = before is not None and runs.has_none_between(before, gap)
         fact = _of_gap(incident, gap, runs, continues=continues)
         stopped = stopped if continues else fact.begin
+        if continues and gap.kind == DISABLED:  # disabling what is down neither begins an outage nor ends one
+            fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
+        elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
+            fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
         for part in _as_witnessed(incident, fact, stopped.latest_us):
             yield from _until_start_was_asked(incident, part)
     yield from _before_found_runs(incident, name)
@@ -132,12 +137,17 @@ class _Runs:
         self._beginning = {run.first.begin_us: run for run in reversed(runs)}
         self._ended = sorted((run for run in runs if run.fact.end), key=_end_us)
         ends = [run.fact.end or Bounds() for run in self._ended]
+        self._by_latest_end = dict(zip((end.latest_us for end in ends), self._ended, strict=True))
         self._earliest = list(accumulate((end.earliest_us for end in ends), last_of))
         self._latest = list(accumulate((end.latest_us for end in ends), last_of))
 
     def begun_at(self, time_us: int | None) -> Run | None:
         """Return the run that began at a time."""
         return None if time_us is None else self._beginning.get(time_us)
+
+    def has_none_between(self, gap: Gap, following: Gap) -> bool:
+        """Say whether a gap goes on as another, as when the resource is disabled or enabled while it is down."""
+        return gap.end_us == following.begin_us and following.begin_us not in self._beginning
 
     def ended_by(self, time_us: int) -> tuple[Run, Bounds] | None:
         """Return the last run that had ended at a time, and when all that ended by then had."""
@@ -146,6 +156,11 @@ class _Runs:
             return None
         run = self._ended[place]
         is_open = run.fact.end is not None and run.fact.end.latest_us is None
+        run = (
+            run
+            if is_open or (run.fact.end or Bounds()).latest_us == self._latest[place]
+            else self._by_latest_end[self._latest[place]]
+        )
         return run, within(self._earliest[place], None if is_open else self._latest[place])
 
 
@@ -188,6 +203,8 @@ def _with_cause(incident: Incident, fact: Fact, run: Run) -> Fact:
     if ended_by.cause == Cause.FAILURE:
         failure = last_failure(incident, run.first.resource, node, _failed_us(incident, run))
         return fact._replace(how=Cause.FAILURE.value, follows=failure and failure.id)
+    if run.was_killed:
+        return fact._replace(how=Cause.FAILURE.value)
     if ended_by.cause == Cause.LOST_NODE:
         return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
     time_us = ended_by.begin_us or 0
@@ -332,7 +349,9 @@ def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_c
         return None
     fact = fact._replace(follows=gap and gap.id)
     between = _end_us(before), after.fact.begin.earliest_us or 0
-    is_seen = after.fact.how == "started" and (is_clone or is_witnessed(incident, after.first.resource, *between))
+    is_seen = after.fact.how == "started" and (
+        is_clone or not may_have_run_until(incident, after.first.resource, *between)
+    )
     is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
     if source != target:
         return fact._replace(others=(source,), how="started" if is_seen else "found")

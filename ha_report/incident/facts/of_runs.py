@@ -27,7 +27,7 @@ from ha_report.incident.history.witnesses import unwatched_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import CANCELLED, TIMED_OUT, Event, OcfRc, Source
 from ha_report.incident.nodes.ended_units import kill_of_unit
-from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDING
+from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
 from ha_report.times import MILLISECOND
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
@@ -43,6 +43,7 @@ class Run(NamedTuple):
     ended_by: Period | None  # the first period after it was last known to run: a stop, a failure, the loss of its node
     after: Period | None  # the first period in which it no longer had its role
     confirmed_us: int | None  # by the last line or status that shows it
+    was_killed: bool = False  # just before an orderly stop, so that no monitor noticed
 
 
 @per_incident
@@ -101,6 +102,10 @@ def _runs(
         after = periods[places[-1] + 1] if places[-1] + 1 < len(periods) else None
         begin = _begin(incident, kind, periods[places[0] - 1] if places[0] else None, first)
         end = _end(incident, periods[last], following, has_role)
+        if end and _lacks_demotion(kind, following[0]):
+            end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
+        kill = _kill_before_stop(incident, periods[last], following[0]) if following else None
+        end = within(kill.time_us, end.latest_us) if kill and end else end
         end = _without_monitor(incident, begin, end)
         end = end and within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
         how = "started" if first.operation in _BEGINNING[kind] else "found"
@@ -113,7 +118,7 @@ def _runs(
             how=how,
             sources=lines(first.source, after and after.source),
         )
-        yield Run(fact, first, next(iter(following), None), after, periods[last].confirmed_us)
+        yield Run(fact, first, next(iter(following), None), after, periods[last].confirmed_us, kill is not None)
 
 
 def _begin(incident: Incident, kind: Kind, before: Period | None, first: Period) -> Bounds:
@@ -145,6 +150,20 @@ def _end(
         if period.state in RUNS:
             break
     return Bounds(earliest_us, None)
+
+
+def _lacks_demotion(kind: Kind, ended_by: Period) -> bool:
+    """Say whether only its stop shows that an instance had lost the promoted role."""
+    return kind is Kind.PROMOTED and ended_by.operation == "stop"
+
+
+def _kill_before_stop(incident: Incident, last: Period, after: Period) -> Event | None:
+    """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
+    is_possible = after.operation == "stop" and events_of(incident, "unit-failed")
+    if not is_possible or (asked_us := _requested_us(incident, after, last)) is None:
+        return None
+    since_us = max(last.begin_us or 0, asked_us - (_interval_us(incident, last, None) or ONE_MOMENT))
+    return kill_of_unit(incident, last.resource, last.node, since_us, asked_us - 1)
 
 
 def _found_stopped_us(following: Sequence[Period]) -> int | None:
@@ -220,7 +239,7 @@ def _requested_us(incident: Incident, period: Period, before: Period | None) -> 
     """Return when the operation was requested whose result began a period, if that was after `before` began."""
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
     time_us = period.begin_us or 0
-    since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before else 0)
+    since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before and before.is_exact else 0)
     place = bisect_right(requests, time_us, key=time_or_end)
     return requests[place - 1].time_us if place and (requests[place - 1].time_us or 0) >= since_us else None
 

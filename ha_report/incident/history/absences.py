@@ -287,7 +287,8 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
     has_last_words = logged_by(incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
-    return has_log and not has_last_words and (_alive_us(absence) or 0) <= silent_us + CLOCKS
+    slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCKS  # a closed connection shows at once
+    return has_log and not has_last_words and (_alive_us(absence) or 0) <= silent_us + slack_us
 
 
 def _begin(incident: Incident, absence: Absence, run: _Run) -> Bounds:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import is_disabled, primitives_in, resource_of
@@ -85,13 +86,15 @@ def _added_with(incident: Incident) -> dict[str | None, list[str]]:
 
 
 def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
-    """Yield what the statuses show; only a scheduler input shows when something changed."""
+    """Yield what the statuses show; only a scheduler input after another of its DC shows when something changed."""
     known, lost = set(names), vanished(incident)
+    inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
+    prompt = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
     for status in statuses(incident):
         shown = shown_resources(status)
         known |= shown.keys()
         time_us = END_OF_TIME if status.time_us is None else status.time_us
-        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.input_name is not None)
+        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.file in prompt)
         for name, instances in shown.items():
             if all(instance.orphaned for instance in instances):
                 yield change._replace(resource=name, what=REMOVED)

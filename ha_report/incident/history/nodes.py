@@ -316,7 +316,7 @@ def _membership_of(text: str) -> Membership | None:
 
 def _by_any_line(incident: Incident, seen: set[str]) -> Iterator[_Sighting]:
     """Yield that the nodes of which nothing else is known are online: their daemons wrote, or they ran an operation."""
-    for event in incident.event_rows:
+    for event in (each for each in incident.event_rows if each.writer not in seen or each.node not in seen):
         for node in (
             event.writer if event.program in _ON_EACH_NODE else None,
             event.node if event.kind in ("operation-result", "action-confirmed") else None,

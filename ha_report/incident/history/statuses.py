@@ -237,4 +237,13 @@ def recorded_on_lost_nodes(status: Status) -> Iterator[Observation]:
     for (name, node), action in status.snapshot.last_actions.items() if status.blind_to else ():
         if action and node in status.blind_to:
             state, role = AFTER_SUCCESS[action.operation]
-            yield Observation(action.time_us, name, node, state, action.source, action.operation, role)
+            is_start = action.operation == "start"  # it follows a stop in the same second
+            yield Observation(
+                action.time_us + (ROUNDING - 1 if is_start else 0),
+                name,
+                node,
+                state,
+                action.source,
+                action.operation,
+                role,
+            )

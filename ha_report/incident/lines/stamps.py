@@ -34,6 +34,7 @@ class Stamp(NamedTuple):
         return -after_s <= (other.second - self.second + DAY_S // 2) % DAY_S - DAY_S // 2 <= before_s
 
 
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def stamp_of(text: str) -> Stamp | None:
     """Return the time at the head of a line."""
     if (found := _CLOCK.search(text, 0, _HEAD)) is None:
@@ -49,13 +50,13 @@ def are_days_apart(one: str, other: str) -> bool:
     """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
     if one[:_DATE_LENGTH] == other[:_DATE_LENGTH]:
         return False
-    both = stamp_of(one), stamp_of(other)
-    stamps = sorted((stamp.second, stamp.day) for stamp in both if stamp and stamp.day)
-    if len(stamps) < len(both):
+    first, second = stamp_of(one), stamp_of(other)
+    if not (first and first.day and second and second.day):
         return False
-    (early_s, morning), (late_s, (month, day)) = stamps
-    has_midnight_between = late_s - early_s > DAY_S // 2
-    return morning not in (((month, day + 1), (month % 12 + 1, 1)) if has_midnight_between else ((month, day),))
+    if abs(first.second - second.second) <= DAY_S // 2:
+        return first.day != second.day
+    (_, morning), (_, (month, day)) = sorted([(first.second, first.day), (second.second, second.day)])
+    return morning not in ((month, day + 1), (month % 12 + 1, 1))  # midnight lies between them
 
 
 def stamps_of(incident: Incident, trouble: Trouble) -> list[Stamp]:
