@@ -1,6 +1,7 @@
 """Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row.  No modules import each other."""
 
 import ast
+import re
 from functools import cache
 from pathlib import Path
 
@@ -187,3 +188,13 @@ def test_rules_leave_times_and_impact_to_the_facts():
 )
 def test_a_rule_with_a_history_of_its_own_is_found(source):
     assert len([*own_history_in(source)]) == 1
+
+
+def test_tolerances_in_time_stand_in_one_module():
+    length = re.compile(r"^([A-Z_, ]+) = .*(?:\d \* SECOND|timedelta\()", re.MULTILINE)
+    units = {"MICROSECOND", "MINUTE", "HOUR", "DAY", "YEAR"}
+    checked = (path for path in SOURCES if path.name != "tolerances.py" and path.parent.name != "assistant")
+    names = {
+        (path.name, name) for path in checked for row in length.findall(path.read_text()) for name in row.split(", ")
+    }
+    assert {(file, name) for file, name in names if name.lstrip("_") not in units} == set()

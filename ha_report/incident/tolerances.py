@@ -140,6 +140,9 @@ PROGRAM_CLOCKS_S = 5  # between the clocks of programs, and for whole seconds
 OLD_FINDING = 48 * 3600 * SECOND  # a failure this long before the latest one is another incident
 JUST_BEFORE_TROUBLE = 30 * SECOND  # no line shows until when a daemon, a device or a node was well
 DECISION_AFTER_FENCING = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
+PASTED_TOGETHER_S = 600  # between a line of another program and one of the cluster
+TRIGGER_ACTS = 2 * SECOND  # from a command or job to the end of the service that it stops
+PACKAGE_INSTALLED = 3 * SECOND  # the log of packages has only the beginning of an installation
 
 # Changes
 

@@ -15,6 +15,7 @@ from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.system_log import lines_up_to
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.tolerances import PACKAGE_INSTALLED
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -31,7 +32,6 @@ _ROUTINE = when_used(
 _TOOL = when_used(
     r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
 )
-_INSTALLING = 3 * SECOND  # the log of packages has only the beginning
 _NO_EDIT = when_used(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
 
 
@@ -73,7 +73,7 @@ def is_file_change(activity: Activity) -> bool:
 
 def was_running(activity: Activity, time_us: int) -> bool:
     """Say whether an activity was under way in the second of a time."""
-    usual = _INSTALLING if activity.change and activity.change.kind == PACKAGE else SECOND
+    usual = PACKAGE_INSTALLED if activity.change and activity.change.kind == PACKAGE else SECOND
     end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + usual)
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 

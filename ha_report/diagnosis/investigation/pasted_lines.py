@@ -25,13 +25,12 @@ from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, InputFile
 from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.service_names import is_one_of
+from ha_report.incident.tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 from ha_report.times import SECOND
 
 _MAY_TELL = when_used(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
-_NEAR_S = 600  # between a line of another program and one of the cluster
-_SLACK_S = 5  # between the clocks of programs, and for whole seconds
 _ANY_DAY = (0, 0)
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _MOST_FAILURES = 20  # the latest, near which lines count
@@ -113,10 +112,12 @@ def lines_before(incident: Incident, stamps: Iterable[Stamp], length_s: int) -> 
     lines, index = pasted_lines(incident), _by_minute(incident)
     found = set(index.get(None, ()))
     for stamp in stamps:
-        for minute in range((stamp.second - length_s) // 60, (stamp.second + _SLACK_S) // 60 + 1):
+        for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
             keys = (Stamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
             near = (number for key in keys for number in index.get(key, ()))
-            found |= {number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, _SLACK_S)}
+            found |= {
+                number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
+            }
     return [lines[number] for number in sorted(found)]
 
 
@@ -141,7 +142,9 @@ def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedL
     of_cluster = (line.stamp for line in lines if line.is_of_cluster and (line.is_sure or not is_alive))
     stamps = chain(of_cluster, () if is_alive else _ends(incident), *(stamps_of(incident, each) for each in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
-    is_near = cache(lambda minute: any(minute.is_near(other, _NEAR_S, _NEAR_S) for other in minutes))
+    is_near = cache(
+        lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
+    )
     for line in lines:
         is_own = line.is_of_cluster or is_one_of((line.writer or "").lower(), speakers)
         if line.stamp is None or is_own or is_near(_minute_of(line.stamp)):
@@ -153,7 +156,7 @@ def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
     latest_us = max(
         (incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident)[-_MOST_FAILURES:]))
     )
-    return time_us is None or time_us + _NEAR_S * SECOND >= latest_us
+    return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= latest_us
 
 
 def _ends(incident: Incident) -> Iterator[Stamp | None]:

@@ -24,12 +24,12 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.incident.tolerances import TRIGGER_ACTS
 from ha_report.incident.trouble import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_AT_ONCE = 2 * SECOND
 _ENDS = when_used(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
 _OF_SYSTEM = when_used(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
 _EDITS_ACCOUNT = when_used(r"usermod|userdel|groupmod|groupdel|gpasswd|deluser")
@@ -132,7 +132,7 @@ def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
     for each in search.activities:
         if (
             end
-            and end.time_us - each.begin_us <= _AT_ONCE
+            and end.time_us - each.begin_us <= TRIGGER_ACTS
             and was_running(each, end.time_us)
             and _is_rare(search, each)
         ):
@@ -280,7 +280,7 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
     for line in gathered_sections(search.incident, search.node, "culprits.txt").get("changed", ()):
         second, _, folder = line.text.partition("\t")
         time_us = (whole_number(second) or 0) * SECOND
-        is_idle = not any(stay.begin_us - _AT_ONCE <= time_us <= (stay.end_us or time_us) for stay in stays)
+        is_idle = not any(stay.begin_us - TRIGGER_ACTS <= time_us <= (stay.end_us or time_us) for stay in stays)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
         if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
             words = Phrase("files in {folder} changed while it ran", folder=folder)

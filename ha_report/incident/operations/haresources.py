@@ -12,9 +12,8 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.times import SECOND
+from ha_report.incident.tolerances import ONE_AGENT_RUN
 
-_TOGETHER = 60 * SECOND  # between the agent's errors, its result and the consequences
 _TARGET = when_used(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
 _GIVEN_UP = when_used(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
 _NEAR_LINES = 5  # between an agent's errors and the result, if the lines have no time
@@ -57,7 +56,7 @@ def failed_scripts(incident: Incident) -> list[FailedScript]:
         _failed(incident, name, node, run)
         for (name, node), events in scripts.items()
         if name is not None
-        for run in in_runs(events, lambda run, event: (event.time_us or 0) - (run[-1].time_us or 0) <= _TOGETHER)
+        for run in in_runs(events, lambda run, event: (event.time_us or 0) - (run[-1].time_us or 0) <= ONE_AGENT_RUN)
     ]
 
 

@@ -12,8 +12,9 @@ from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
 from ha_report.incident.nodes.members_left import other_names
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed, plural
+from ha_report.incident.tolerances import LOG_LAG
 from ha_report.numerals import whole_number
-from ha_report.times import SECOND, utc
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
@@ -92,9 +93,7 @@ def _absent_files(incident: Incident) -> Iterator[Finding]:
 
 
 def _covers(files: list[InputFile], time_us: int) -> bool:
-    return any(
-        (file.first_time_us or 0) - 5 * SECOND <= time_us <= (file.last_time_us or 0) + 5 * SECOND for file in files
-    )
+    return any((file.first_time_us or 0) - LOG_LAG <= time_us <= (file.last_time_us or 0) + LOG_LAG for file in files)
 
 
 def _why_not_covered(files: list[InputFile], time_us: int) -> str:
