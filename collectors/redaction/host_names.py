@@ -47,6 +47,9 @@ SURELY_IN_TEXT = tuple(
         (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
         (rb"server(?:(?<=nfs: server) |(?<=ldapserver)=| (?:on|at) [\"'])", END),
         (rb"'@'", rb"'"),  # an account of MySQL
+        (rb"host\t(?<![^\n]host\t)\S{1,256}\t", END),  # rows of needs.txt
+        (rb"binds\t\S{1,256}\t", END),
+        (rb"address\t-\t", END),
     )
 )
 EXPORT = when_used(rb":/(?!/)")  # of NFS, scp and rsync

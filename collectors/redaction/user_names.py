@@ -38,6 +38,10 @@ IN_TEXT = tuple(
         rb"\n(" + USER + rb"):[x*!]:\d+:",
         rb"\n[-dbcspl][-rwxsStT]{9}[.+]? +\d+ +(" + USER + rb" +" + USER + rb") ",
         rb"\|([\w.-]{1,64}@[\w.-]{1,253})\|",
+        # Rows of needs.txt; UNKNOWN is what stat(1) calls an ID without a name.
+        rb"\n(?:user|account|group|no-group|id)\t\S{1,256}\t" + ACCOUNT,
+        rb"\nstatus\t-\t\S{1,4096} (?!UNKNOWN )" + ACCOUNT,
+        rb"\nstatus\t-\t\S{1,4096} \S{1,400} (?!UNKNOWN )" + ACCOUNT,
         # Commands.
         rb"ch(?:own|grp)" + OPTIONS + rb" :?" + OWNERS + rb"(?::? (?:/|\.\.\.))",
         rb" -[uU] (?:(?<=kill -[uU] )|(?<=killall -u )|(?<=pgrep -[uU] )|(?<=sudo -u )|(?<=crontab -u )|(?<=runuser -u ))" + ACCOUNT,

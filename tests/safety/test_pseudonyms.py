@@ -98,3 +98,28 @@ def test_the_diagnosis_of_a_bundle_with_pseudonyms_is_the_same(lab_captures, tmp
         assert not real.search(path.name)
         if path.is_file() and path.suffix != ".bz2":
             assert not real.search(path.read_text("utf-8", "replace"))
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "host r quillon:5432 /etc/a.conf",
+        "host r db.quillon.coop -",
+        "binds r quillon-vip:80 -",
+        "address - quillon none",
+        "user r quillon",
+        "account r quillon",
+        "group r quillon",
+        "no-group - quillon",
+        "id - quillon missing",
+        "status - /srv/a quillon UNKNOWN 640 1 1",
+        "status - /srv/a UNKNOWN quillon 640 1 1",
+    ],
+)
+def test_a_name_that_only_the_needs_have_is_replaced(row, tmp_path):
+    (tmp_path / "in").mkdir()
+    (tmp_path / "in/needs.txt").write_text("# ha-report: needs\n" + row.replace(" ", "\t", 2) + "\n")
+    CliRunner().invoke(main, ["redact", "--anonymize", str(tmp_path / "in"), str(tmp_path / "out")])
+    words = (tmp_path / "out/needs.txt").read_text().splitlines()[1].split()
+    assert "quillon" not in str(words)
+    assert sum(old != new for old, new in zip(row.split(), words, strict=True)) == 1
