@@ -104,7 +104,9 @@ def test_links_to_what_only_root_may_read_are_left_out_and_named(shell, gather, 
 
 def test_a_link_to_what_the_account_may_read_is_followed_with_its_rights(gather, node, service):
     link(service / "current.log", "own.log")
-    files, left_out = gather(["dash"], service / "none", service / "current.log")
+    made = int((service / "current.log").lstat().st_ctime)  # the link stays new, however slow the machine is
+    clock = f'date() {{ case $1 in +%s) echo {made} ;; *) command date "$@" ;; esac; }}'
+    files, left_out = gather(["dash"], service / "none", service / "current.log", before=clock)
     assert (files.get("current.log"), bool(left_out)) == ((OWN, False) if node.follows else (None, True))
 
 
