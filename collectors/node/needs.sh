@@ -139,6 +139,7 @@ key ~ /Directory$/ { sub(/Directory/, "", key); each("made", top[key]) }
 key == "FragmentPath" || key == "DropInPaths" { each("READ", "", " unit") }
 key == "Environment" || key == "PIDFile" { n = split(value, words, " "); for (i = 1; i <= n; i++) print "TEXT", id, words[i] }
 key ~ /^EnvironmentFile/ { kind = value ~ /errors=no/ ? "required" : "mentions"; sub(/ \(.*/, "", value); print "PATH", id, kind, value, "-" }
+key ~ /^EnvironmentFile/ && /errors=yes/ { print "optional", id, value }
 key ~ /^Exec/ {
     if (/ignore_errors=no/ && $2 ~ /^path=\//) print "PATH", id, "program", substr($2, 6), "-"
     sub(/.*argv\[\]=/, "", value); sub(/ ; ignore_errors.*/, "", value)

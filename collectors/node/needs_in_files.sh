@@ -165,7 +165,9 @@ file_digests() {
     [ -n "$checksum_key" ] || return 0
     printf 'name %s' "$checksum_key" | (cd "$work/need-scan" && sha256sum - text.*) | awk 'NR == FNR { sum[$2] = substr($1, 1, 10); next }
         function of(form) { return ($4 form) in sum ? sum[$4 form] : "-" }
-        $1 == "SUM" { print "digest", $2, $3, substr(sum["-"], 1, 6), of(".plain"), of(".neutral"), of(".private") }' - "$need_rows"
+        $1 == "SUM" {
+            print "digest", $2, $3, substr(sum["-"], 1, 6), of(".plain"), of(".neutral"), of(".private"), of(".names"), of(".values")
+        }' - "$need_rows"
 }
 
 # Prints the names that a script looks up without a default, with the file that sets them.

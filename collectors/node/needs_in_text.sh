@@ -4,7 +4,8 @@
 #
 # The program reads the rows so far, and then lines "PATH:TEXT".  Of a setting that may hold a secret, it passes on only a
 # path that exists.  For the checksums it writes each text in three forms: plain (without comments, blanks and secrets),
-# neutral (also without the node's own name, addresses and ID), and private (the lines with secrets).
+# neutral (also without the node's own name, addresses and ID), and private (the lines with secrets).  Neutral settings
+# are also split into their names and their values.
 
 # shellcheck disable=SC2016,SC2034  # a program for awk
 needs_in_text='
@@ -140,12 +141,24 @@ function write(form, text,  file) {
     print text > file
 }
 
+# A value keeps two letters of its name, so that an unrelated setting does not pass for a misspelt one.
+function split_setting(text,  name) {
+    if (match(text, /^[A-Za-z][A-Za-z_.-]+[ =:]/)) {
+        name = tolower(substr(text, 1, RLENGTH - 1)); text = substr(name, 1, 2) substr(text, RLENGTH)
+        gsub(/-/, "_", name); write("names", name)
+    }
+    write("values", text)
+}
+
 function normalise(text,  name) {
     gsub(/ ?= ?/, "=", text); gsub(/["\047]/, "", text)
     name = tolower(text); sub(/^(environment=|export )/, "", name); sub(/[ =:].*/, "", name)
     if (match(text, /:\/\/[^\/]*:.*@/)) { write("private", substr(text, RSTART, RLENGTH)); sub(/:\/\/.*@/, "://", text) }
     if (origin ~ secret_file || name ~ secret && name !~ no_secret && text !~ /[ =](yes|no|on|off|true|false);?$/) write("private", text)
-    else { write("plain", text); write("neutral", neutral(text)) }
+    else {
+        write("plain", text); text = neutral(text); write("neutral", text)
+        if (syntax[origin] == "settings") split_setting(text)
+    }
 }
 
 # Notes the rules of common syntaxes that a line breaks.  They count only if the file keeps them on another node.
@@ -167,6 +180,7 @@ function end_file(  rule, rules, i) {
 function begin_file(path,  i) {
     end_file()
     close(folder "/" stem ".plain"); close(folder "/" stem ".neutral"); close(folder "/" stem ".private")
+    close(folder "/" stem ".names"); close(folder "/" stem ".values")
     origin = beside = path; sub(/\/[^\/]*$/, "", beside)
     stem = "text." NR "." round; line_number = in_comment = 0
     reader_count = split(readers[path], reader, " ")

@@ -181,6 +181,9 @@ def _consequence(draft: _Draft) -> str:
         return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
     if first.level is Level.ADVICE:
         return Phrase("{consequence}, as configured", consequence=_down(fates))
+    if {cause.kind for cause in first.causes} == {"no-address"}:  # some servers start all the same, out of reach
+        nodes = listed(cause.node for cause in first.causes if cause.node)
+        return Phrase("{services} will not work on {node}", services=names, node=nodes)
     is_doubt = first.kind is Kind.START and all(cause.rc is None for cause in first.causes)
     if fates[0].ending in _DOWN and not is_doubt:
         return _down(fates)

@@ -63,6 +63,23 @@ def mounted(node, directory, options="rw"):
     return f"{node}/disks.txt", r"(cat /proc/mounts\n)", rf"\1/dev/sdb {directory} ext4 {options} 0 0\n"
 
 
+def only_at_home(path, *rows):
+    return [added(HOME, f"access - {path} root esrw", *rows), added(SPARE, f"access - {path} root -")]
+
+
+def optional_file(*rows, secrets="-"):
+    path = "/etc/default/rds"
+    at_home = only_at_home(path, f"usual rds {path} -", f"digest rds {path} k 1 1 {secrets}", *rows)
+    return [*at_home, added(SPARE, f"optional rds {path}")]
+
+
+def pid_file_of(owner):
+    """The account of a service that starts as root owns /run, but only at home."""
+    rows = "names tinyproxy /run/a.pid -", f"status - /run/a.pid {owner} root 640 1 1"
+    run_folder = "access - /run tinyproxy edsrwx", "status - /run tinyproxy root 755 1 1"
+    return only_at_home("/run/a.pid", *rows, *run_folder)
+
+
 def test_a_healthy_cluster_takes_ten_lines_and_its_differences_are_no_alarm():
     done = run("audit", "--check", BUNDLES / "healthy.tar.xz")
     assert (done.exit_code, done.stdout.splitlines()[0]) == (
@@ -80,7 +97,7 @@ HIDDEN = (
     "Will fail.*site-packages/cuesheet; node02 does not",
     "Will fail.*libjemalloc.so.2; node02 does not",
     "Will fail.*db-vip resolves to 192.168.200.50 on node01, but does not resolve",
-    "Will fail.*listen on 192.168.100.101, which only node01 has",
+    "Will fail.*will not work on node02.*listen on 192.168.100.101, which only node01 has",
     "Will fail.*tinyproxy may not write to /var/log/tinyproxy/tinyproxy.log",
     "Will fail.*tls.crt does not match the key",
     "Will fail.*rds may not read /etc/rds/licence.key.*getfacl",
@@ -158,6 +175,12 @@ UNMET = {
     "no group of the unit": ([added(SPARE, "no-group - irc")], "will fail.*group irc, which node02 lacks"),
     "no group of shared data": ([(HOME, "(status\t-\t/srv/data/pg) postgres postgres", r"\1 root ssl-cert"), *((name, r",103\(ssl-cert\)", "") for name in (SPARE, "node02/accounts.txt"))], "at risk.*in the group ssl-cert on node01"),
     "a failed dependency": ([("node02/units.txt", r"(?s)(Id=rds.service\n.*?Requires=)", r"\1db.service "), ("node02/units.txt", "(ha-report: units\n)", r"\1Id=db.service\nLoadState=loaded\nActiveState=failed\n\n")], "at risk.*requires db.service"),
+    "a misspelt setting": ([added(HOME, "digest rds /etc/a k 1 1 - 1 1"), added(SPARE, "digest rds /etc/a k 2 2 - 2 1")], "at risk.*may be misspelt"),
+    "an optional file with a secret": (optional_file(secrets="1"), "at risk.*has /etc/default/rds"),
+    "an optional file with a path": (optional_file("names rds /etc/rds/licence.key /etc/default/rds"), "at risk.*has /etc/default/rds"),
+    "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*may not write to /run .*of its own.$"),
+    "a library without a package": (only_at_home("/opt/a.so", "code rds /opt/a.so process", "library - a.so /opt/a.so"), "will fail.*Copy it.*run ldconfig"),
+    "a UID that is taken": ([(name, r"\brds(\s)(uid=.*)", rf"rds\1missing\n{start}other\1\2") for name, start in ((SPARE, "id\t-\t"), ("node02/accounts.txt", ""))], "will fail(?!.*useradd).*belongs to other"),
     "a limit": ([added(SPARE, "files rds 2000 -"), ("node02/units.txt", r"LimitNOFILE=\d+", "LimitNOFILE=1024")], "will fail.* rds runs.*needs 2000"),
 }  # fmt: skip
 
@@ -167,6 +190,15 @@ def test_an_unmet_need_is_one_problem(tmp_path, name):
     changes, expected = UNMET[name]
     found = problems(edited(tmp_path, *changes))
     assert [bool(re.match(expected, problem)) for problem in found] == [True], found
+
+
+def test_a_file_that_root_creates_needs_no_rights_of_the_account(tmp_path):
+    assert problems(edited(tmp_path, *pid_file_of("root"))) == []
+
+
+def test_an_optional_file_that_holds_no_need_is_only_a_difference(tmp_path):
+    text = run("audit", "--all", edited(tmp_path, *optional_file())).stdout
+    assert re.match(r"(?s)Nothing was found.*raise no alarm:[^:]*/etc/default/rds", text)
 
 
 def test_differences_that_touch_no_need_are_no_problem(tmp_path):

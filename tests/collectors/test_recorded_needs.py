@@ -45,11 +45,14 @@ def test_paths_hosts_and_ports_are_found_through_includes_and_no_secret_is_print
 @pytest.mark.parametrize(
     ("old", "new", "equal"),
     [
-        ("workers = 4", "# tuned\n\n  workers=4  # so", [True, True, True]),
-        ("red", "blue", [False, True, True]),
-        ("id = 1", "id = 2", [False, True, True]),
-        ("= 4", "= 5", [False, False, True]),
-        ("lily", "rose", [True, True, False]),
+        ("workers = 4", "# tuned\n\n  workers=4  # so", [True, True, True, True, True]),
+        ("red", "blue", [False, True, True, True, True]),
+        ("id = 1", "id = 2", [False, True, True, True, True]),
+        ("= 4", "= 5", [False, False, True, True, False]),
+        ("lily", "rose", [True, True, False, True, True]),
+        ("workers", "wokrers", [False, False, True, False, True]),
+        ("workers", "Workers", [False, False, True, True, True]),
+        ("workers", "threads", [False, False, True, False, False]),
     ],
 )
 def test_the_checksums_tell_settings_from_a_nodes_identity_and_from_secrets(node, old, new, equal):

@@ -110,14 +110,29 @@ def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer
     words = {"account": name, "node": inquiry.node}
     part = inquiry.fact(Phrase("{node} has no account {account}.", **words), own.source)
     fix: tuple[str, ...] = (Phrase("Create the account {account} on {node}, or correct its name.", **words),)
-    if good and good.uid is not None:
+    if peer and good and good.uid is not None:
         differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
         part = inquiry.difference(differs, own.source, good.source)
-        step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", peer=peer, **words)
-        fix = inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(good.uid), name=name))
+        fix = _create_account(inquiry, name, good.uid, peer)
     verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
     title = Phrase("the account {account} does not exist", **words)
     return Fault(bearing if peer else max(bearing, Bearing.NAMED), name, title, (part,), fix, verify, "no-account")
+
+
+def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
+    """Return the step that creates an account with the UID that it has on `peer`, unless that is known to be taken."""
+    words = {"account": name, "node": inquiry.node, "peer": peer}
+    holder = next((row.name for row in system_of(inquiry.incident, inquiry.node).accounts if row.uid == uid), None)
+    if holder:
+        step = Phrase(
+            "Create {account} on {node} with a free UID; {uid}, its UID on {peer}, belongs to {holder}. If it owns shared data, give it the new UID on all nodes.",
+            uid=str(uid),
+            holder=holder,
+            **words,
+        )
+        return (step,)
+    step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", **words)
+    return inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
 
 
 def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:

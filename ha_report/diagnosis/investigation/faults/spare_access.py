@@ -17,6 +17,7 @@ from ha_report.incident.system_facts import Need
 from ha_report.translation import Phrase
 
 _FORBIDDING_OPTIONS = {"w": "ro", "x": "noexec"}
+_OF_ALL_SERVICES = "/etc /opt /run /run/lock /srv /tmp /var /var/cache /var/lib /var/log /var/spool /var/tmp".split()
 
 
 def unusable_path(service: SpareComparison, need: Need) -> Fault | None:
@@ -67,6 +68,9 @@ def _is_opened_by_root(service: SpareComparison, need: Need) -> bool:
     path = need.word(0)
     if need.kind == "required":  # systemd reads the environment
         return DIRECTORY not in service.spare.access(path)
+    at_home = service.home.ownership(path)
+    if service.starts_as_root and at_home and at_home.owner == "root" and service.spare.access(path) == "-":
+        return True  # root creates it, as an agent does a PID file
     return service.keeps_root and (is_log(path) or is_below(path, "/etc")) and not service.on_spare("account")
 
 
@@ -96,7 +100,9 @@ def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -
     good, words = service.home.ownership(path), {"account": account, **service.nodes}
     member, other = (account_of(service.incident, node, account) for node in service.nodes.values())
     fix: tuple[str, ...] = (Phrase("Give {account} access to it.", **words),)
-    if good and good.rights != own.rights:
+    if good and good.owner != "root" and path in _OF_ALL_SERVICES:
+        fix = (Phrase("Other services use {path}, too, so give this one a directory of its own.", path=path),)
+    elif good and good.rights != own.rights:
         fix = (Phrase("On {peer} it is {rights}. Correct it:", rights=good.rights, **service.nodes),)
         if (good.owner, good.group) != (own.owner, own.group):
             fix += (repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=path),)

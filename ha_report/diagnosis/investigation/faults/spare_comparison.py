@@ -12,6 +12,7 @@ from ha_report.incident.system_facts import Need
 
 OBSERVED = "process"  # the origin of a need that a running process shows
 DECLARED = "-"  # the origin of one in the parameters or the unit
+SECRETS_CHECKSUM, NAMES_CHECKSUM, VALUES_CHECKSUM = 4, 5, 6  # their places in a digest
 
 
 class SpareComparison:

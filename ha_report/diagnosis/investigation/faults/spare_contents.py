@@ -4,7 +4,12 @@ from collections.abc import Iterator
 from itertools import product
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
+from ha_report.diagnosis.investigation.faults.spare_comparison import (
+    NAMES_CHECKSUM,
+    SECRETS_CHECKSUM,
+    VALUES_CHECKSUM,
+    SpareComparison,
+)
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import packages_of
@@ -18,7 +23,6 @@ _SYNTAX_RULES = {
     "terminator": Phrase("a line without a semicolon"),
     "assignment": Phrase("a line that assigns nothing"),
 }
-_PRIVATE = 4  # the place of the secrets' checksum in a digest
 
 
 def content_faults(service: SpareComparison) -> Iterator[Fault]:
@@ -27,6 +31,7 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
         _rejected_configurations,
         _broken_syntax,
         _missing_settings,
+        _other_spellings,
         _other_secrets,
         _odd_pairs,
         _expired,
@@ -84,9 +89,23 @@ def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
             )
 
 
+def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the files that have the same values under other names, as after an edit that was mistyped on one node."""
+    for path, (good, own) in service.digests.items():
+        has_same_values = good.word(VALUES_CHECKSUM) == own.word(VALUES_CHECKSUM)
+        if has_same_values and good.word(NAMES_CHECKSUM) != own.word(NAMES_CHECKSUM):
+            words = {"path": path, **service.nodes}
+            sentence = Phrase(
+                "{path} has the same values on {node} and {peer}, but a setting's name differs. It may be misspelt.",
+                **words,
+            )
+            step = Phrase("Compare the two files.")
+            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+
+
 def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
     for path, (good, own) in service.digests.items():
-        if good.word(_PRIVATE) != own.word(_PRIVATE):
+        if good.word(SECRETS_CHECKSUM) != own.word(SECRETS_CHECKSUM):
             words = {"path": path, **service.nodes}
             sentence = Phrase(
                 "A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words

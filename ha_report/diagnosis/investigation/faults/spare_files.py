@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.faults.spare_access import (
     unusable_path,
     unwritable_storage,
 )
-from ha_report.diagnosis.investigation.faults.spare_comparison import OBSERVED, SpareComparison
+from ha_report.diagnosis.investigation.faults.spare_comparison import OBSERVED, SECRETS_CHECKSUM, SpareComparison
 from ha_report.files.needed_paths import is_system_library
 from ha_report.incident.nodes.need_tests import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
@@ -66,12 +66,8 @@ def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
     if need.kind == "config":  # one of the files in a directory; what it sets is compared
         is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
         return _absent(service, need, gap) if is_main else None
-    if (
-        need.kind == "usual"
-        and DIRECTORY not in at_home
-        and all(row.word(0) != path for row in service.at_home("digest"))
-    ):
-        return None  # it has only comments
+    if _is_dispensable(service, need, gap):
+        return None
     if _is_input(service, need, gap):
         return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
     if DIRECTORY in at_home:
@@ -80,6 +76,17 @@ def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
         return fault
     is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in at_home)
     return _absent(service, need, gap, is_certain=False) if is_data and _predates_start(service, gap) else None
+
+
+def _is_dispensable(service: SpareComparison, need: Need, gap: str) -> bool:
+    """Say whether a file of settings has only comments, or is optional for the unit and holds no need or secret."""
+    path = need.word(0)
+    digest = next((row for row in service.at_home("digest") if row.word(0) == path), None)
+    if digest is None:
+        return need.kind == "usual" and DIRECTORY not in service.home.access(gap)
+    is_optional = need.kind in _OPTIONAL and any(row.thing == path for row in service.on_spare("optional"))
+    holds_need = any(row.word(1) == path for row in service.at_home("names", "host", "binds", "port", "setting"))
+    return is_optional and not holds_need and digest.word(SECRETS_CHECKSUM) == "-"
 
 
 def _is_made(service: SpareComparison, path: str) -> bool:
@@ -182,6 +189,8 @@ def _provide(service: SpareComparison, need: Need, gap: str) -> tuple[str, ...]:
             "Create it, then add any data that belongs there:"
         ), create
     copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{gap}"))
+    if need.kind == "code" and service.home.row("library", posixpath.basename(path)):
+        return Phrase("Copy it from {peer}, then run ldconfig:", **service.nodes), copy
     return Phrase("Copy it from {peer}:", **service.nodes), copy
 
 
