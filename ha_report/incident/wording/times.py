@@ -1,6 +1,7 @@
 """Words that follow the bounds of a time or a length: "at", "about", "between", "at least"."""
 
 from collections.abc import Callable
+from functools import lru_cache
 
 from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
@@ -52,6 +53,7 @@ def since(time: Bounds, clock: Clock) -> str:
     return Phrase("since {time} or earlier", time=clock(latest_us))
 
 
+@lru_cache(maxsize=1024)  # an outage is told by itself and with the start that ended it
 def for_how_long(length: Bounds) -> str:
     """Return "for 34 s", "for about 34 s", "for 7 s to 37 s", "for at least 7 s"; nothing for an unknown length."""
     least_us, most_us = length.earliest_us or 0, length.latest_us
@@ -78,6 +80,8 @@ def duration_text(seconds: float) -> str:
 
 def around_all(times: list[Bounds]) -> Bounds:
     """Return the bounds that hold for each of several times or lengths."""
+    if len(times) == 1:
+        return times[0]
     earliest, latest = ([limit for limit in limits if limit is not None] for limits in zip(*times, strict=True))
     return Bounds(
         min(earliest) if len(earliest) == len(times) else None, max(latest) if len(latest) == len(times) else None
