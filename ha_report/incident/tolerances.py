@@ -143,6 +143,7 @@ DECISION_AFTER_FENCING = 120 * SECOND  # between a cause and the decision that f
 PASTED_TOGETHER_S = 600  # between a line of another program and one of the cluster
 TRIGGER_ACTS = 2 * SECOND  # from a command or job to the end of the service that it stops
 PACKAGE_INSTALLED = 3 * SECOND  # the log of packages has only the beginning of an installation
+AGENT_PREPARES_S = 3  # between an agent's mkdir and the start of its process
 
 # Changes
 

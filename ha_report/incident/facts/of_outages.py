@@ -91,7 +91,7 @@ def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
     name, stopped_us = fact.resource or "", fact.begin.latest_us
     if fact.kind is Kind.UNSEEN and fact.node and stopped_us:
         asked_us = unanswered_start_us(
-            incident, name, stopped_us, ((fact.end and fact.end.earliest_us) or END_OF_TIME) - ROUNDING
+            incident, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         )
         if asked_us and may_have_run_until(incident, name, stopped_us, asked_us - ROUNDING) is None:
             yield fact._replace(kind=Kind.DOWN, end=Bounds(asked_us, fact.end and fact.end.latest_us))

@@ -9,7 +9,6 @@ from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     TimeIndex,
-    between,
     events_about,
     events_of,
     results_of,
@@ -260,16 +259,17 @@ def done_us(incident: Incident, period: Period) -> int | None:
 
 def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return when the last start in a time was requested, if no result follows it in that time."""
-    asked = [
-        each
-        for each in between(events_about(incident, [resource], *_REQUESTS), begin_us, end_us)
-        if each.operation == "start"
-    ]
-    if not asked:
-        return None
-    asked_us = asked[-1].time_us or 0
-    later = between(events_about(incident, [resource], *_ANSWERS), asked_us, end_us)
-    return None if any(each.operation == "start" for each in later) else asked_us
+    lines_of_starts = _lines_of_starts(incident, resource)
+    place = bisect_right(lines_of_starts, end_us, key=time_or_end)
+    last = lines_of_starts[place - 1] if place else None
+    return last.time_us if last and last.kind in _REQUESTS and time_or_end(last) >= begin_us else None
+
+
+@per_incident
+def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
+    """Return the requests and results of a resource's starts in order; within one instant, results come last."""
+    starts = (each for each in events_about(incident, [resource], *_REQUESTS, *_ANSWERS) if each.operation == "start")
+    return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _ANSWERS))
 
 
 @per_incident

@@ -18,12 +18,12 @@ from ha_report.incident.nodes.need_tests import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.system_facts import Need
+from ha_report.incident.tolerances import AGENT_PREPARES_S
 from ha_report.translation import Phrase
 
 _INPUT = ("program", "required", "code", "module")
 _OPTIONAL = ("mentions", "command", "usual")
 _OF_THE_SYSTEM = ("/run/lock", "/run/user", "/run/log", "/run/dbus", "/run/resource-agents", "/run/credentials")
-_PREPARATION_S = 3  # between an agent's mkdir and the start of its process
 
 
 def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
@@ -122,7 +122,7 @@ def _predates_start(service: SpareComparison, path: str) -> bool:
     if status is None or not started_s:
         return True
     made_s = status.created_s if DIRECTORY in service.home.access(path) else status.modified_s
-    return made_s < started_s - (_PREPARATION_S if service.on_spare("makes") else 0)
+    return made_s < started_s - (AGENT_PREPARES_S if service.on_spare("makes") else 0)
 
 
 def _missing_directory(service: SpareComparison, need: Need, gap: str) -> Fault | None:
