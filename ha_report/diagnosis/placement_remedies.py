@@ -118,9 +118,8 @@ def _health(incident: Incident, reason: Reason) -> Iterable[str]:
 
 def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase(
-        "Move other resources away from {node}, lower the requirements of {resource}, or raise the node's {name} if it"
+        "Move other resources away, lower the requirements of {resource}, or raise a node's {name} if it"
         " has more. Check the current utilization:",
-        node=_node(reason),
         resource=_resource(reason),
         name=reason.name or "",
     )

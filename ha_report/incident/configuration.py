@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Setting
+from ha_report.incident.system_facts import OutgoingBlock, Setting
 
 
 class Interface(NamedTuple):
@@ -371,5 +371,6 @@ class MachineFacts(NamedTuple):
     watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
     drbd_resources: tuple[DrbdResource, ...] = ()
     firewall_rules: tuple[Setting, ...] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
+    outgoing_blocks: tuple[OutgoingBlock, ...] = ()
     closed_firewalls: tuple[ClosedFirewall, ...] = ()
     undecoded: tuple[Source, ...] = ()

@@ -232,3 +232,13 @@ class SystemFacts(NamedTuple):
     boots: tuple[ListedBoot, ...] = ()
     panics: tuple[Panic, ...] = ()
     undecoded: tuple[Source, ...] = ()
+
+
+class OutgoingBlock(NamedTuple):
+    """A firewall rule against packets that a node sends; a condition that it lacks is None."""
+
+    text: str
+    protocol: str | None  # "icmp" or "tcp"
+    ports: tuple[range, ...] | None
+    destination: str | None  # an address, or a network with its prefix length
+    source: Source

@@ -11,6 +11,7 @@ from ha_report.incident.configuration import BlockingRule, MachineFacts
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
 from parsers.machine.firewall_defaults import closed_tables, closed_zones
+from parsers.machine.firewall_output import outgoing_blocks
 
 _LONGEST = 2000  # characters of a line
 _PORTS = r"(?P<first>\d{1,5})(?:[-:](?P<last>\d{1,5}))?"
@@ -37,6 +38,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     return MachineFacts(
         blocking_rules=tuple(_blocking(rules, file)),
         firewall_rules=tuple(_verdicts(rules, file)),
+        outgoing_blocks=tuple(outgoing_blocks(rules, lines, file)),
         closed_firewalls=tuple(closed_tables(rules, file)),
     )
 

@@ -9,7 +9,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import EndedUnit, MachineFacts
 from ha_report.incident.model import Source
 
-_UNIT = when_used(r"^\W{0,3}(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
+# Without UTF-8, the mark of a failed unit is the letter x.
+_UNIT = when_used(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
 _ACTIVE = when_used(r"^\s+Active: (?P<state>[\w-]+)")
 _ENDED = when_used(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
 
@@ -29,3 +30,5 @@ def _ended(lines: Sequence[str], file: str) -> Iterator[EndedUnit]:
             is_active = match["state"] == "active"
         elif unit and not is_active and (match := _ENDED.match(line)) and match["status"].partition("/")[0] != "0":
             yield EndedUnit(unit, match["code"], match["status"], Source(file, number))
+        if line.lstrip().startswith("Main PID:"):
+            unit = None  # the next one belongs to another unit, even if its heading is not understood

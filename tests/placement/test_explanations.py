@@ -39,7 +39,7 @@ HARD_ERROR = ran("node02", "app", operation("app", "start", rc=5), operation("ap
 HARD_ERROR_TEXT = "app failed on node02 with an error that the cluster does not retry there (not installed)"
 NO_SCORE = "The agent of app has not set a promotion score for {} (attribute master-app), so the cluster does not promote it there"
 HIGHER_SCORE = "{} is limited to 1 promoted instance, and {} has the higher promotion score"
-NO_TICKET = "c needs the ticket east, which this site does not have"
+NO_TICKET = "c needs the ticket east, which is not active at this site"
 SCORES = [promoted("node01", "0"), promoted("node02", "10", PROMOTED)]
 PROMOTED_BUNDLE = cib(
     bundle(APP, replicas="2", promoted_max="1"),

@@ -45,6 +45,7 @@ from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.service_names import programs_of
 from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
+from ha_report.placement.cib.values import is_true
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
@@ -117,6 +118,8 @@ def _with_touching(incident: Incident, finding: Finding) -> Finding:
         return finding
     if claim.topic is Topic.HELD_BACK and any(part.aspect is Aspect.CHANGED for part in finding.parts):
         return finding  # its chain of reasons has led to them
+    if claim.topic is Topic.HELD_BACK and claim.includes_quorum:
+        return finding  # no change to a resource takes a vote away
     if finding.time is None and claim.topic is not Topic.HELD_BACK:
         return finding
     time_us = microseconds(finding.time) if finding.time else END_OF_TIME
@@ -304,6 +307,8 @@ def _touch_in_cluster(subject: _Subject, change: Change) -> _Touch:
         return _Touch.NAMED if is_named else _Touch.SURROUNDINGS if is_near else _Touch.NOT
     if change.kind != SETTING:
         return _Touch.NAMED if change.subject in subject.nodes else _Touch.NOT
+    if name == "attributes standby" and not is_true(change.after):
+        return _Touch.NOT  # the end of a standby holds nothing back
     if is_held and _has_word(subject.message, name.rpartition(" ")[2]):
         return _Touch.NAMED
     is_near = bool(

@@ -6,6 +6,7 @@ Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, system, watch_attributes
+from ha_report.diagnosis.reason_chain.firewalls import blocked_pings
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_type, configured_resources, machine_facts
 from ha_report.incident.incident import Incident, per_incident
@@ -48,7 +49,7 @@ def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reaso
     steps = step, watch_attributes(incident)
     reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
     if agent in _PING:
-        return _of_ping(setter, attribute.value, reason)
+        return _of_ping(incident, setter, attribute.value, reason)
     if agent in OF_CONNECTIVITY and attribute.value == "0":
         return _of_interface(setter, reason)
     if agent == "SysInfo" and "min_disk_free" in setter.parameters:
@@ -56,7 +57,7 @@ def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reaso
     return reason
 
 
-def _of_ping(setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
+def _of_ping(incident: Incident, setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
     """The value is the number of targets that answer, times the multiplier."""
     hosts, multiplier = setter.parameters.get("host_list", "").split(), setter.parameters.get("multiplier", "1")
     words = {"resource": setter.id, "hosts": alternatives(hosts), "node": reason.node}
@@ -67,6 +68,8 @@ def _of_ping(setter: ConfiguredResource, value: str | None, reason: Reason) -> R
         return reason._replace(steps=(step,))
     else:
         clause = Phrase("{node} cannot reach all ping targets", **words)
+    if blocks := tuple(blocked_pings(incident, reason.node, hosts)):
+        return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
     pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MOST_TARGETS] or ["ADDRESS"])
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(step, *pings))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import COMMAND, FILE, SETTING, TICKET, Change
 from ha_report.incident.configuration_lookups import agent_of
 from ha_report.incident.facts.listing import of_resource
@@ -19,6 +20,10 @@ _SETTINGS = {
     "disabled": "target-role",
     "opt-in": "symmetric-cluster",
 }
+_CHANGES_FIREWALL = when_used(
+    r"nft (?:-f|--file|add|insert|replace) |iptables\S* (?:.* )?-[AIR] |iptables\S*-restore\b"
+    r"|systemctl (?:start|restart|reload) (?:nftables|iptables|netfilter-persistent)\b"
+)
 _MEASURED = ("no-connectivity", "disk-space", "set-by-agent")
 
 
@@ -36,6 +41,8 @@ def last_promotion_us(incident: Incident, name: str) -> int:
 
 
 def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
+    if reason.kind == "firewall":
+        return change.node == reason.node and bool(_CHANGES_FIREWALL.match(change.command or ""))
     if change.kind == SETTING:
         return _is_its_setting(change, reason)
     if change.kind == COMMAND:  # a transient attribute is no part of the configuration

@@ -11,6 +11,7 @@ from ha_report.translation import with_words
 _FIT_FOR_LISTS = (
     "location", "opt-in", "discovery", "promotion-ban", "no-promotion-score", "node-attribute", "built-in-attribute",
     "health", "no-connectivity", "not-measured", "disk-space", "disk-use", "missing-vote", "fail-count",
+    "firewall", "capacity", "capacity-taken",
 )  # fmt: skip
 _MOST_NODES = 4
 

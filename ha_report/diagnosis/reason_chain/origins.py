@@ -8,6 +8,8 @@ from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, dae
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
+from ha_report.diagnosis.reason_chain.firewalls import blocked_quorum_server
+from ha_report.diagnosis.reason_chain.for_all_nodes import merged
 from ha_report.incident.configuration_lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
 from ha_report.incident.facts.listing import facts_of, of_resource
@@ -22,7 +24,7 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.intended_stops import NO_OWNER
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, shown_name
 from ha_report.translation import Phrase
 
 _DEEPEST = 8  # links; a rule can ban the very resource that sets its attribute
@@ -152,13 +154,37 @@ def missing_votes(incident: Incident) -> Iterator[Reason]:
         if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
     for facts in [each for each in stack_facts(incident) if each.quorate is False and each.device_votes == 0][-1:]:
-        (file, line), causes = facts.sources["device_votes"], tuple(daemon_reports(incident, "corosync-qdevice", 0))
+        (file, line), causes = facts.sources["device_votes"], tuple(why_no_device_vote(incident))
         check = (
             Phrase("Check on each node whether the device is connected, and if not, why:"),
             cluster_daemons.QDEVICE_STATUS,
         )
         text = Phrase("The quorum device is not providing a vote")
         yield Reason("missing-device-vote", text, line, file=file, because=causes[:1], steps=() if causes else check)
+
+
+def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
+    """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
+    yield from (followed(incident, reason) for reason in merged(blocked_quorum_server(incident)))
+    yield from daemon_reports(incident, "corosync-qdevice", 0)
+
+
+def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield the resource that takes most of the capacity which another one lacks on a node."""
+    state, name = latest(incident), reason.name or ""
+    resources = [part for top in state.situation.moment.resources for part in top.walk()] if state else []
+    placed = (
+        each for each in resources if not each.children and each.assigned_to and each.assigned_to.name == reason.node
+    )
+    user = max(placed, key=lambda each: each.utilization.get(name, 0), default=None)
+    if user is None or not user.utilization.get(name):
+        return
+    words = {"resource": shown_name(user), "amount": str(user.utilization[name]), "name": name, "node": reason.node}
+    if any(shown_name(each) == reason.resource and each.priority < user.priority for each in resources):
+        text = Phrase("{resource} has a higher priority, and takes {amount} of {name} on {node}", **words)
+    else:
+        text = Phrase("{resource} takes {amount} of {name} on {node}", **words)
+    yield Reason("capacity-taken", text, user.element.line, shown_name(user), shown_name(user), reason.node)
 
 
 def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
@@ -194,6 +220,7 @@ _ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {
     "node-attribute": _of_attribute,
     "health": _of_attribute,
     "no-promotion-score": _of_promotion_score,
+    "capacity": _capacity_users,
     "ticket": _of_ticket,
     "no-quorum": lambda incident, _reason: missing_votes(incident),
     "remote-offline": _of_connection,

@@ -15,6 +15,7 @@ from ha_report.placement.cib.values import compared, milliseconds, moment, whole
 
 _SUBMATCH = when_used(r"%(\d)")
 _RANGE = when_used(r"(\d*)-?(\d*)")
+_NUMERAL = when_used(r"\d{1,9}(?:\.\d{1,9})?")
 _DURATIONS = ("years", "months", "weeks", "days", "hours", "minutes", "seconds")
 _COMPARISONS = {"eq": eq, "ne": ne, "lt": lt, "lte": le, "gt": gt, "gte": ge}
 
@@ -85,6 +86,24 @@ def _type(element: Element, operation: str, actual: str | None, reference: str |
     if operation in ("eq", "ne"):
         return "string"
     return "number" if "." in f"{actual}{reference}" else "integer"
+
+
+def misleading_type(element: Element, circumstances: Circumstances) -> tuple[str, str] | None:
+    """Return the type by which an expression orders two numerals, and a likelier one that gives the opposite result."""
+    operation = (element.attrib.get("operation") or "").lower()
+    actual = circumstances.node_attributes.get(expanded(element.attrib.get("attribute", ""), circumstances.groups))
+    reference = _reference(element, circumstances)
+    if operation not in ("lt", "lte", "gt", "gte") or not all(
+        _NUMERAL.fullmatch(value or "") for value in (actual, reference)
+    ):
+        return None
+    used, other = (
+        _type(element, operation, actual, reference),
+        "version" if "." in f"{actual}{reference}" else "integer",
+    )
+    results = {_COMPARISONS[operation](_order(actual, reference, kind), 0) for kind in (used, other)}
+    is_doubtful = used == "string" or not element.attrib.get("type")
+    return (used, other) if is_doubtful and len(results) > 1 else None
 
 
 def _order(first: str | None, second: str | None, kind: str) -> int:

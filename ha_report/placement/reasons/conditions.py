@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Implied
-from ha_report.placement.cib.rules import Circumstances, expanded, is_met
+from ha_report.placement.cib.rules import Circumstances, expanded, is_met, misleading_type
 from ha_report.placement.cib.values import line_of
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
@@ -24,7 +24,8 @@ def condition_reasons(rule: Element, circumstances: Circumstances, node: str) ->
         elif condition.tag == "date_expression":
             yield _date_reason(condition, is_now=outcome)
         elif condition.tag == "expression" and condition.attrib.get("attribute") not in _NAMES_OF_NODE:
-            yield _attribute_reason(condition, circumstances, node)
+            reason = _attribute_reason(condition, circumstances, node)
+            yield reason._replace(because=tuple(_comparison_reasons(condition, circumstances)))
 
 
 def _attribute_reason(condition: Element, circumstances: Circumstances, node: str) -> Reason:
@@ -41,6 +42,18 @@ def _attribute_reason(condition: Element, circumstances: Circumstances, node: st
     return Reason(
         kind, text, line, node=node, name=name, value=value and str(value), clause=None if name in _BUILT_IN else clause
     )
+
+
+def _comparison_reasons(condition: Element, circumstances: Circumstances) -> Iterator[Reason]:
+    """Yield that the type of a comparison decides it: 4.10 is less than 4.9 as a number, and more as a version."""
+    if types := misleading_type(condition, circumstances):
+        words = {"used": types[0], "other": types[1], "id": condition.attrib.get("id")}
+        text = Phrase("It compares them with type={used}; type={other} would give the opposite result", **words)
+        step = Phrase(
+            "Set type={other} in the expression {id} if the values are of that type. Otherwise, correct the attribute.",
+            **words,
+        )
+        yield Reason("comparison-type", text, condition.line, steps=(step,))
 
 
 def _date_reason(condition: Element, *, is_now: bool) -> Reason:

@@ -181,8 +181,8 @@ def capacity_reasons(moment: Moment, resource: Resource, node: Node) -> Iterator
     for key, amount in need.items():
         if amount > node.capacity.get(key, 0):
             text = Phrase(
-                "{node} has too little free capacity: {resource} and the resources colocated with it need {amount} of"
-                " {name}, and {free} is left",
+                "{resource} and any resources colocated with it need {amount} of {name}, and the free capacity on"
+                " {node} is {free}",
                 node=node.name,
                 resource=shown_name(resource),
                 amount=str(amount),

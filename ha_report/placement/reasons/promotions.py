@@ -56,7 +56,7 @@ def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Re
         for ticket in holder.tickets:
             if ticket.role == Role.PROMOTED and not has_ticket(situation.moment, ticket.ticket):
                 text = Phrase(
-                    "{resource} needs the ticket {ticket} to be promoted, which this site does not have",
+                    "{resource} needs the ticket {ticket} to be promoted, and it is not active at this site",
                     resource=shown_name(holder),
                     ticket=ticket.ticket,
                 )

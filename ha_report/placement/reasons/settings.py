@@ -73,7 +73,7 @@ def _tickets(moment: Moment, resource: Resource) -> Iterator[Reason]:
             is_for_all = constraint.role != Role.PROMOTED or constraint.loss_policy == "stop"
             if is_for_all and not has_ticket(moment, constraint.ticket):
                 text = Phrase(
-                    "{resource} needs the ticket {ticket}, which this site does not have",
+                    "{resource} needs the ticket {ticket}, which is not active at this site",
                     resource=shown_name(holder),
                     ticket=constraint.ticket,
                 )

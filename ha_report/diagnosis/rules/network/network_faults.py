@@ -142,16 +142,20 @@ def _unreachable(incident: Incident) -> Iterator[Finding]:
     )
     up: set[tuple[str | None, str | None]] = set()
     lost: dict[tuple[str | None, str | None], Event] = {}
+    losses: list[Event] = []
+    back_us: dict[Event, int | None] = {}
     for event in changes:
         place = event.node, event.reason
         if event.value not in (None, "0"):
             up.add(place)
-            lost.pop(place, None)
+            if place in lost:
+                back_us[lost.pop(place)] = event.time_us
         elif event.value == "0" and place not in lost and (place in up or _had_more(event, changes)):
             up.discard(place)
             lost[place] = event
             if event.reason not in banning:
-                yield _lost_ping(incident, event)
+                losses.append(event)
+    yield from (_lost_ping(incident, event, back_us.get(event)) for event in losses)
     if not changes:
         yield from (
             _shown_without_ping(incident, *lacking)
@@ -199,7 +203,7 @@ def _had_more(event: Event, changes: list[Event]) -> bool:
     ) or "Sent update" in event.text  # fmt: skip
 
 
-def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
+def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Finding:
     node, time_us = lost_ping.node, lost_ping.time_us or 0
     links, outages = links_of_node(incident, node, time_us), outages_from(incident, node, time_us)
     reports = [event for event in links_lost(incident, time_us) if node in (event.writer, event.node)]
@@ -207,7 +211,11 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
     return Finding(
         severity="error" if names else "warning",
         confidence="certain" if reports else "likely",
-        claim=Claim(resources=tuple(dict.fromkeys(filter(None, names))), facts=ids_of(*links, *outages)),
+        claim=Claim(
+            resources=tuple(dict.fromkeys(filter(None, names))),
+            facts=ids_of(*links, *outages),
+            over_us=None if any(fact.lasts for fact in outages) else back_us,
+        ),
         title=Phrase(
             "{node} lost its connection to the ping target: {reason} fell to 0", node=node, reason=lost_ping.reason
         ),

@@ -6,7 +6,7 @@ Sources: corosync-qdevice(8), and the flags and votes of corosync-quorumtool(8).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
-from ha_report.diagnosis.reason_chain.origins import daemon_reports
+from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import stack_facts
 from ha_report.incident.event_lookups import quotes
@@ -35,7 +35,9 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
         finding = Finding(
             severity="warning",
             confidence=OPEN_CAUSE,
-            title=Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
+            title=Phrase("The quorum device gives no vote")
+            if facts.quorate is False
+            else Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
             cause=votes if facts.expected_votes and facts.total_votes else "",
             parts=(Part(Aspect.OPEN, reasons),),
             evidence=quotes(incident, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
@@ -50,8 +52,8 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
 
 
 def _with_report(incident: Incident, finding: Finding) -> Finding:
-    """Return the finding with what corosync-qdevice reports, in place of the possible causes."""
-    report = next(daemon_reports(incident, "corosync-qdevice", 0), None)
+    """Return the finding with the cause that the files show, in place of the possible causes."""
+    report = next(why_no_device_vote(incident), None)
     if report is None or not (report.file and report.line):
         return finding
     cause = Part(Aspect.CAUSE, report.text + ".", quotes(incident, [Source(report.file, report.line)]))
