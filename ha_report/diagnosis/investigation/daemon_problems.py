@@ -154,7 +154,9 @@ def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
     """Say whether a healthy cluster reports this, too, or another finding reports the lost node."""
     symptom = problem.symptom
     near = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
-    left = [event for event in problem.events if not _is_near(near, event)]
+    dated = {event.text for event in problem.events if event.time_us is not None}  # `systemctl status` repeats them
+    reports = (event for event in problem.events if event.time_us is not None or not near or event.text not in dated)
+    left = [event for event in reports if not _is_near(near, event)]
     if len(left) < symptom.least or (symptom.down == DAEMON_DOWN and _went_on(incident, problem.events[-1])):
         return True
     return symptom.departure and any(

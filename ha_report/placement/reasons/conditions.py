@@ -48,7 +48,7 @@ def _comparison_reasons(condition: Element, circumstances: Circumstances) -> Ite
     """Yield that the type of a comparison decides it: 4.10 is less than 4.9 as a number, and more as a version."""
     if types := misleading_type(condition, circumstances):
         words = {"used": types[0], "other": types[1], "id": condition.attrib.get("id")}
-        text = Phrase("It compares them with type={used}; type={other} would give the opposite result", **words)
+        text = Phrase("The values are compared with type={used}; type={other} would give the opposite result", **words)
         step = Phrase(
             "Set type={other} in the expression {id} if the values are of that type. Otherwise, correct the attribute.",
             **words,
