@@ -99,3 +99,7 @@ def test_the_type_of_a_comparison_is_named_where_it_decides(tmp_path, value, com
     ban = rule(f'<expression id="e" attribute="level" operation="lt" {comparison}/>')
     (tmp_path / "cib.xml").write_text(cib(APP, ban, everywhere(level=value)))
     assert step in shown(tmp_path)
+
+
+def test_a_quiet_ban_is_no_query():
+    assert "mara banned g_shop" in shown(BUNDLES / "quorum-server-blocked.tar.xz", "--all")

@@ -27,7 +27,8 @@ _READS = when_used(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
     r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
     r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
-    r"|(?:cibadmin|crm_\w+) (?:.* )?(?:-Q\w*|--query|-G|--list|--locate|--why|--info)(?: |$)|corosync-(?:cfg|quorum)tool -s"
+    r"|(?!crm_resource .*--(?:ban|move|clear|set-parameter|delete))"  # there -Q means --quiet
+    r"(?:cibadmin|crm_\w+) (?:.* )?(?:-Q\w*|--query|-G|--list|--locate|--why|--info)(?: |$)|corosync-(?:cfg|quorum)tool -s"
 )
 
 
