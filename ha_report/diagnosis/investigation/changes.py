@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -16,23 +16,19 @@ from ha_report.diagnosis.investigation.triggered_finding import with_trigger
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.changes.change import (
-    ADDED,
     BOOT,
     CHANGED,
     COMMAND,
-    DELETED,
     FILE,
     KERNEL,
-    OF_CONFIGURATION,
     OF_NODE,
     PACKAGE,
     SETTING,
-    TICKET,
     Change,
     attributed,
-    differ,
 )
 from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.net_changes import net_changes
 from ha_report.incident.changes.revisions import unchanged_configuration
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
@@ -170,7 +166,7 @@ def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[C
         if change.time_us > since.get(change.node if change.kind in OF_NODE else None, END_OF_TIME)
     ]
     edits = {change.command for change in recent if change.kind == FILE}  # these tell their command
-    for change in _net(recent):
+    for change in net_changes(recent):
         if not (change.kind == COMMAND and change.command in edits) and (touch := _touch(subject, change, time_us)):
             key = change.kind, change.effect, change.subject, change.name, change.user, change.command
             alike[key].append(change)
@@ -193,23 +189,6 @@ def _between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Chan
         if change.kind == KERNEL and change.since_us is not None and change.since_us <= end_us
     )
     return [*changes[max(first, last - _MOST_ASKED) : last], *reboots]
-
-
-def _net(changes: Iterable[Change]) -> list[Change]:
-    """Return the changes with one for each setting or object, and without those that were taken back."""
-    found: dict[object, Change] = {}
-    for number, change in enumerate(changes):
-        if change.kind not in OF_CONFIGURATION and change.kind != TICKET:
-            found[number] = change
-            continue
-        first = found.pop(key := (change.kind, change.subject, change.name), None)
-        net = change if first is None else change._replace(before=first.before)
-        is_gone = first is not None and first.effect == ADDED and change.effect == DELETED
-        is_restored = first is not None and net.before is not None and not differ(net.before, net.after)
-        is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
-        if not (is_gone or is_restored or is_restarted):
-            found[key] = net
-    return list(found.values())
 
 
 def _since_us(incident: Incident, finding: Finding, time_us: int, node: str | None) -> int:

@@ -55,7 +55,9 @@ def _reason(rule: OutgoingBlock, node: str | None, traffic: str) -> Reason:
     text = Phrase('The firewall rule "{rule}" on {node} blocks {traffic}', **words)
     clause = Phrase("the firewall on {node} blocks {traffic}", **words)
     steps = (
-        Phrase("Allow {traffic} in the firewall, and in its saved rules. List the rules on each node:", traffic=traffic),
+        Phrase(
+            "Allow {traffic} in the firewall, and in its saved rules. List the rules on each node:", traffic=traffic
+        ),
         networking.IPTABLES_RULES if rule.text.startswith("-A ") else networking.NFTABLES_RULES,
     )
     return Reason("firewall", text, rule.source.line, node=node, file=rule.source.file, clause=clause, steps=steps)

@@ -1,0 +1,22 @@
+"""What remains of a series of changes."""
+
+from collections.abc import Iterable
+
+from ha_report.incident.changes.change import ADDED, DELETED, OF_CONFIGURATION, TICKET, Change, differ
+
+
+def net_changes(changes: Iterable[Change]) -> list[Change]:
+    """Return the changes with one for each setting or object, and without those that were taken back."""
+    found: dict[object, Change] = {}
+    for number, change in enumerate(changes):
+        if change.kind not in OF_CONFIGURATION and change.kind != TICKET:
+            found[number] = change
+            continue
+        first = found.pop(key := (change.kind, change.subject, change.name), None)
+        net = change if first is None else change._replace(before=first.before)
+        is_gone = first is not None and first.effect == ADDED and change.effect == DELETED
+        is_restored = first is not None and net.before is not None and not differ(net.before, net.after)
+        is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
+        if not (is_gone or is_restored or is_restarted):
+            found[key] = net
+    return list(found.values())
