@@ -136,7 +136,7 @@ truth: $(TOOLS)
 	$(BIN)/python -m tests.lab.truth record --judge --jobs $(or $(JOBS),4) $(RUNS) $(or $(SEEDS),1-12)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/table.py $(or $(AGAINST),812ee10e) $(ARGS)
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),75c469a1) $(ARGS)
 
 locked:
 	@$(PYTHON) -m venv --clear $(VENV)
