@@ -5,6 +5,7 @@ from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
 from ha_report.times import microseconds
@@ -24,7 +25,16 @@ def with_outages(incident: Incident, finding: Finding) -> Finding:
     subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
     subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
     names.update(name for subject in subjects for name in _waiting_for(incident).get(subject, ()))
+    if claim.topic == Topic.LOST_NODE:
+        names |= _queued_behind(incident, names)
     return finding._replace(claim=claim._replace(outages=tuple(sorted(names & down))))
+
+
+def _queued_behind(incident: Incident, names: set[str]) -> set[str]:
+    """Return the resources that the cluster is about to start, while it is still starting one of `names`."""
+    if not any(base_name(start.resource or "") in names for start, _ in starts_under_way(incident)):
+        return set()
+    return {name for name, links in outage_chains(incident).items() if any(link.kind == "starts" for link in links)}
 
 
 def _ran_since(incident: Incident, finding: Finding) -> bool:

@@ -100,7 +100,7 @@ def test_a_stopped_server_is_not_asked(found, later, is_asked):
 
 def test_a_missing_order_is_confirmed_and_added(found):
     finding = found(failed("mysql", NO_DATA), crm=RESOURCES + PROPERTIES)
-    assert "because the cluster starts db without the file system" in finding.title
+    assert "on node01: the cluster starts db without the file system" in finding.title
     assert "$ crm configure order fs-before-db Mandatory: fs:start db:start" in finding.remedy
     assert "$ crm configure colocation db-with-fs inf: db fs" in finding.remedy
 
