@@ -41,6 +41,8 @@ class LabelledParts(NamedTuple):
 def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     """Return the explanation of a finding or a verdict by label; without parts, all of it is the cause."""
     finding = subject.finding if isinstance(subject, Verdict) else subject
+    if isinstance(subject, Verdict) and subject.is_healthy and finding is None and subject.cause:
+        return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
     parts = finding.parts if finding and finding.parts else (Part(Aspect.CAUSE, subject.cause or ""),)
     runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part)))
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]

@@ -176,11 +176,11 @@ def _expected_status(finding: Finding) -> str:
     is_cleaned = any(CLEANS_UP.search(command) for command in commands)
     if finding.resource and finding.severity == "error":
         if is_cleaned:
-            return Phrase("{resource} must be running, with no failed action listed.", resource=finding.resource)
-        return Phrase("{resource} must be running.", resource=finding.resource)
+            return Phrase("Check that {resource} is running and no failed action is listed.", resource=finding.resource)
+        return Phrase("Check that {resource} is running.", resource=finding.resource)
     if is_cleaned:
-        return Phrase("All resources must be running, with no failed action listed.")
-    return Phrase("All nodes must be online, and all resources running.")
+        return Phrase("Check that all resources are running and no failed action is listed.")
+    return Phrase("Check that all nodes are online and all resources are running.")
 
 
 def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:

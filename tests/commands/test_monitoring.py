@@ -69,9 +69,9 @@ def test_check_still_fails_for_a_failure_that_the_plugin_lets_pass(show):
 
 
 def test_the_plugin_names_what_is_down_before_its_numbers_and_then_why(show):
-    first, _, long_output = show(DOWN.replace("a | b", "the value of a | b"), "--format", "nagios").stdout.partition(
-        "\n"
-    )
+    first, _, long_output = show(
+        DOWN.replace("a | b", "the value of the option named a | b"), "--format", "nagios"
+    ).stdout.partition("\n")
     text, numbers = first.split("|")
     assert "Down now: web" in text
     assert 'a / b is "bad"' in long_output

@@ -75,14 +75,14 @@ def test_a_command_without_an_origin_promises_nothing():
 @pytest.mark.parametrize(
     ("step", "expected"),
     [
-        ("crm_resource --cleanup --resource r_ip", "r_ip must be running, with no failed action listed:"),
-        ("crm node online node01", "r_ip must be running:"),
+        ("crm_resource --cleanup --resource r_ip", "Check that r_ip is running and no failed action is listed."),
+        ("crm node online node01", "Check that r_ip is running."),
     ],
 )
 def test_the_verification_expects_no_failed_action_only_after_a_clean_up(step, expected):
     verify = ("It must be free:", Command("ss"), Command("crm_mon -1rf"))
     _, verification = all_steps(NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES)
-    assert [step.sentence for step in verification] == ["It must be free:", expected]
+    assert [step.sentence for step in verification] == [f"{expected} It must be free:"]
 
 
 @pytest.mark.parametrize(("command", "word"), [("corosync-quorumtool -s", "quorate"), ("readlink -f /srv", "fault")])

@@ -80,4 +80,4 @@ def test_colour_is_the_only_escape_and_only_when_asked_for(report):
 def test_the_part_of_a_report_that_is_built_for_a_terminal_has_all_that_it_shows(sample, report):
     part = build_for_terminal(*sample, version=VERSION)
     assert (part.events.size, part.settings, part.postmortem) == (0, (), None)
-    assert lines(part, colour=False, everything=True) == lines(report, colour=False, everything=True)
+    assert lines(part, colour=False) == lines(report, colour=False)

@@ -44,7 +44,7 @@ def test_a_long_remedy_loses_its_last_steps_and_says_so():
 def test_to_verify_is_one_step():
     verify = ("The directory must exist:", Command("ls /srv"), Command("crm_mon -1rf"))
     step = shown(FINDING._replace(remedy=(), verify=verify)).partition("Verify\n")[2].partition("\n\n")[0]
-    assert step.startswith("  1. r_ip must be running. The directory must exist:")
+    assert step.startswith("  1. Check that r_ip is running. The directory must exist:")
     assert (step.count("$ "), "  2. " in step) == (2, False)
 
 

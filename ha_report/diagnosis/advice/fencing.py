@@ -113,16 +113,17 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
         yield Phrase("Ask the device which machines it knows. This powers nothing off:")
         yield Command(f"{program} -o list")
     elif program.startswith("fence_") and parameters:
-        yield (
+        request = (
             Phrase("Ask the device for the power state. This powers nothing off; expect ON or OFF:")
             if action == "status"
             else Phrase("Ask the device which machines it knows. This powers nothing off:")
         )
+        if any(name in parameters for name in _PASSWORDS):
+            request = Phrase.joined([Phrase("SCRIPT stands for your own script that prints the password."), request])
+        yield request
         yield Command(
             " ".join([quote(program), f"--action={action}", *_arguments(program, parameters, target), "--verbose"])
         )
-        if any(name in parameters for name in _PASSWORDS):
-            yield Phrase("SCRIPT stands for your own script that prints the password.")
     else:
         yield Phrase("Check that the cluster's settings for the device match the device:")
         yield show_resource(incident, device)
