@@ -11,6 +11,7 @@ from string import ascii_uppercase
 
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import events_at
+from ha_report.incident.facts.of_cluster import reunion_us
 from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
@@ -141,7 +142,7 @@ def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
     split = tuple(
         Bar(
             instant(partition.begin_us),
-            end if partition.end_us is None else instant(partition.end_us),
+            min(end, instant(end_us)) if (end_us := reunion_us(incident, partition)) else end,
             "parted",
             " | ".join(listed(side) for side in partition.sides),
         )

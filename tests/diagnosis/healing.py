@@ -1,10 +1,12 @@
-"""Adds to a case the recovery of everything: all nodes join, all failures are cleaned up, and a status shows all running."""
+"""Adds to a case the recovery of everything: links come up, nodes join, failures are cleaned up, a status shows all running."""
 
+import re
 from datetime import datetime, timedelta
 from itertools import count
 from xml.sax.saxutils import quoteattr
 
 from ha_report.incident.configuration_lookups import agent_of, multi_node_resources
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import PROMOTED, UNPROMOTED, base_name
@@ -17,6 +19,11 @@ JOIN = (
     ("pacemakerd", "notice: Starting Pacemaker 2.1.5"),
     ("pacemaker-controld", "notice: State transition S_PENDING -> S_NOT_DC"),
 )
+LINK_REPAIRS = {
+    r"link: (host: \d+ link: \d+) is down": r"  [KNET  ] rx: \1 is up",
+    r"Marking ringid (\d+) .*FAULTY": r"  [TOTEM ] Automatically recovered ring \1",
+    r"(Link \S+) dead": r"info: \1 up.",
+}
 
 
 def recovery_of(incident):
@@ -28,7 +35,8 @@ def recovery_of(incident):
     begin = datetime.fromtimestamp(max(times_us) // 1_000_000, incident.zone) + PAUSE
     clock = (begin + STEP * number for number in count())
     places = _places(incident, nodes)
-    lines = (*_joins(incident, nodes), *(line for name in places for line in _restart(incident, name, places, nodes)))
+    restarts = (line for name in places for line in _restart(incident, name, places, nodes))
+    lines = (*dict.fromkeys(_repaired_links(incident)), *_joins(incident, nodes), *restarts)
     log = "".join(f"{next(clock).isoformat()} {node} {program}[77]: {text}\n" for node, program, text in lines)
     return {"recovery.log": log, "recovered.xml": _status(incident, nodes, places, next(clock) + timedelta(minutes=1))}
 
@@ -44,6 +52,14 @@ def _places(incident, nodes):
         if roles & {*PROMOTED, *UNPROMOTED}:
             places[name] = dict.fromkeys(nodes, "Unpromoted") | {nodes[0]: "Promoted"}
     return places
+
+
+def _repaired_links(incident):
+    """Yield that each broken link is up.  A status cannot show that: one link of several keeps the nodes together."""
+    for event in events_of(incident, "link-state"):
+        for down, up in LINK_REPAIRS.items():
+            if event.writer and (found := re.search(down, event.text)):
+                yield event.writer, event.program, found.expand(up)
 
 
 def _joins(incident, nodes):

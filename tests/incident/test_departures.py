@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, departures_caused_by
 from ha_report.incident.nodes.lost_nodes import departures
@@ -154,3 +155,17 @@ def test_a_death_just_before_the_decision_to_fence_is_the_cause_though_fencing_t
 def test_a_death_causes_the_loss_of_its_own_node_only_and_only_at_once(read, second, node, caused):
     log = read(died(second, node), lost(100, "blue"))
     assert (departures(log)[0] in departures_caused_by(log, deaths(log)[:1])) is caused
+
+
+def test_a_node_is_back_by_corosync_where_pacemaker_names_only_its_own_node(read):
+    joined = corosync(200, "red", "[TOTEM ] A new membership (10.0.0.1:24) was formed. Members joined: 2")
+    log = read(member(0, "blue", 2), lost(100, "blue"), joined, back(200.5, "red"), lost(300, "blue"))
+    assert [(seconds(left.time_us), seconds(left.back_us)) for left in departures(log)] == [(100, 200), (300, None)]
+
+
+@pytest.mark.parametrize(("is_running", "onset"), [(True, Onset.LEFT), (False, Onset.REQUEST)])
+def test_a_stop_of_corosync_is_no_clean_shutdown_while_pacemaker_runs(read, is_running, onset):
+    signal = corosync(100, "blue", "[MAIN  ] Node was shut down by a signal")
+    loss = line(100.1, "blue", "pacemakerd", "error: Connection to the CPG API failed: Library error (2)")
+    log = read(back(0, "blue"), signal, loss * is_running, stack_stopped(100.2, "blue"), lost(100.3, "blue"))
+    assert [absence.onset for absence in absences_of(log, "blue")] == [onset]

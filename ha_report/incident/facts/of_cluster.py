@@ -18,7 +18,7 @@ from ha_report.incident.nodes.members_left import label_of, node_names, times_as
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
-from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, NEW_MEMBERSHIP, ONE_MOMENT
+from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
@@ -149,7 +149,7 @@ def _split(incident: Incident, partition: Partition) -> Fact:
     end = (
         Bounds(first_of(*(each.earliest_us for each in ends)), first_of(*(each.latest_us for each in ends)))
         if ends
-        else None
+        else _shown_together(incident, partition)
     )
     return Fact(
         Kind.SPLIT,
@@ -158,6 +158,20 @@ def _split(incident: Incident, partition: Partition) -> Fact:
         sides=partition.sides,
         sources=lines(*(each.reports[0] for each in partition.departures)),
     )
+
+
+def reunion_us(incident: Incident, partition: Partition) -> int | None:
+    """Return by when the sides of a split had met again, by the logs or else by the last status."""
+    return partition.end_us or (_shown_together(incident, partition) or Bounds()).latest_us
+
+
+def _shown_together(incident: Incident, partition: Partition) -> Bounds | None:
+    """Return by when a split was over, if the last output of crm_mon is later and has all its nodes as members."""
+    status = last_status(incident)
+    if status is None or status.is_cib or (status.time_us or 0) <= partition.begin_us + LOSS_REPORTED:
+        return None
+    states = (status.node_states.get(node, "") for side in partition.sides for node in side)
+    return Bounds(partition.begin_us, status.order_us) if all(state.startswith(MEMBER) for state in states) else None
 
 
 def _gone(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:

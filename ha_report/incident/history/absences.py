@@ -15,6 +15,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.boots import boots_by_node
+from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
 from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings, worked
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.members_left import times_as_member
@@ -42,7 +43,7 @@ class Onset(Enum):
     WATCHDOG = "watchdog"
     ABRUPT = "abrupt"  # its own log ends without a word
     LOST = "lost"  # other nodes lost it, and nothing shows whether it kept running
-    LEFT = "left"  # it sent a leave message, and no line shows a shutdown
+    LEFT = "left"  # it sent a leave message, and no line shows a clean shutdown
     UNKNOWN = "unknown"  # only a status, a fencing or its next start shows that it was away
 
 
@@ -240,7 +241,7 @@ def _alive_us(absence: Absence) -> int | None:
 def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else Ending.UNKNOWN
-    if _has_quit_on_late_news(incident, absence, run):
+    if _has_quit_on_late_news(incident, absence, run) or _has_lost_corosync(incident, absence):
         return Onset.LEFT
     if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
         decision = absence.request and absence.request.decision
@@ -264,6 +265,13 @@ def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
     if panic_of(incident, absence.node, departure.time_us, departure.time_us):
         return Onset.PANIC
     return Onset.ABRUPT if _has_fallen_silent(incident, absence, departure) else Onset.LOST
+
+
+def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
+    """Say whether corosync was stopped while Pacemaker ran, which is no clean shutdown."""
+    if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
+        return False
+    return any(line in stops_under_pacemaker(incident) for line in absence.departure.proof)
 
 
 def _has_quit_on_late_news(incident: Incident, absence: Absence, run: _Run) -> bool:

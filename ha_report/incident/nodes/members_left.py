@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.event_lookups import any_between, between, events_of, written_by
+from ha_report.incident.event_lookups import between, events_of, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
@@ -48,20 +48,25 @@ def _joins(incident: Incident) -> dict[str | None, list[Event]]:
 def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]:
     """Return the changes of membership that only corosync reports, as "node-state" events.
 
-    `reported` are the states that Pacemaker reports, which count more at the same time.
+    `reported` are the states that Pacemaker reports, in order of time; they count more at the same time.
     """
     names = node_names(incident)
-    lost = sorted(event.time_us for event in reported if event.time_us is not None)
-    found = []
-    for event in events_of(incident, "membership", "node-left-unclean"):
-        if event.time_us is not None and not any_between(
-            lost, event.time_us - ROUNDING, event.time_us + MEMBERSHIP_COMPLETE
-        ):
-            found += [
-                event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
-                for node_id, state in changes_in(event)
-            ]
-    return found
+    changes = (
+        event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
+        for event in events_of(incident, "membership", "node-left-unclean")
+        if event.time_us is not None
+        for node_id, state in changes_in(event)
+    )
+    return [change for change in changes if not _is_reported(change, reported)]
+
+
+def _is_reported(change: Event, reported: list[Event]) -> bool:
+    """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
+    time_us = change.time_us or 0
+    near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
+    if change.value in THERE and name_of(change.node or ""):
+        return any(each.node != change.writer for each in near)
+    return bool(near)
 
 
 def changes_in(event: Event) -> Iterator[tuple[str, str]]:

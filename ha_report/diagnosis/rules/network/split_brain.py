@@ -36,6 +36,7 @@ from ha_report.incident.event_lookups import distinct_events, quotes
 from ha_report.incident.facts.listing import facts_of, of_resource
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
+from ha_report.incident.facts.of_cluster import reunion_us
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
 from ha_report.incident.history.stays import doubles_during
@@ -98,8 +99,9 @@ def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
 
 def _split(incident: Incident, partition: Partition) -> Finding:
     names, split = _double_resources(incident, partition), fact_of_partition(incident, partition)
+    is_apart = reunion_us(incident, partition) is None
     return Finding(
-        severity="warning" if partition.end_us is not None and is_stopped_on_all_nodes(incident) else "error",
+        severity="warning" if not is_apart and is_stopped_on_all_nodes(incident) else "error",
         confidence="certain" if names or partition.active_twice_events else "likely",
         title=_split_title(incident, split, names),
         cause=Phrase.joined(_split_cause(incident, partition)),
@@ -109,8 +111,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
-            *(_join_sides(incident, partition, names) if partition.end_us is None else ()),
-            *([] if partition.end_us is None else [Phrase("Repair the cluster network.")]),
+            *(_join_sides(incident, partition, names) if is_apart else [Phrase("Repair the cluster network.")]),
             *second_link(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
