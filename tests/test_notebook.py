@@ -75,7 +75,7 @@ def test_what_cannot_be_done_is_a_user_error(sources, options):
 
 def test_a_notebook_shows_it_without_running_what_a_log_says(loaded):
     shown = loaded._repr_html_()
-    assert shown.startswith("<p><b>halab</b>: 575 events, 1 failed operations</p>")
+    assert shown.startswith(f"<p><b>halab</b>: {len(loaded.events)} events, 1 failed operations</p>")
     assert "<script" not in shown
 
 

@@ -25,7 +25,9 @@ def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fi
         names = [first, *(tie.dependent for tie in ties)]
         found = obstacles(incident).get(first)
         if found and all(root.kind != "unexplained" for root in found.roots):
-            yield finding_on_obstacles(incident, names, found)
+            finding = finding_on_obstacles(incident, names, found)
+            is_surplus = all(root.kind == "clone-node-max" for root in found.roots)  # each node has its replica
+            yield finding._replace(severity="warning") if is_surplus else finding
         elif not explained:
             yield _without_obstacle(incident, names)
 
