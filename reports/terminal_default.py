@@ -6,7 +6,7 @@ Where that is too long, the least important parts are left to `--all`.  No sente
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.excerpts import key_steps
 from reports.finding_parts import parts_below_state, short_title
@@ -20,6 +20,7 @@ MOST_LINES = 40
 MOST_LINES_IF_HEALTHY = 8
 MOST_FACTS = 5
 MOST_OTHER_FINDINGS = 3
+MOST_FURTHER_OUTAGES = 20
 MOST_NOTES = 3
 _ESSENTIAL = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
@@ -33,13 +34,17 @@ class _Selection(NamedTuple):
 
 
 def lines(report: Report, terminal: Terminal) -> list[str]:
-    """Return as much as fits into MOST_LINES; the cause and the steps up to the first command are always there."""
+    """Return as much as fits into MOST_LINES; the cause and the steps up to the first command are always there.
+
+    The headlines of further outages come on top of that, so that they do not displace the steps.
+    """
     report = report.in_local_time
     finding = report.verdict.finding or report.verdict.reminder
     plan = plan_of(finding, report.node_names) if finding else []
     if report.verdict.is_healthy and not plan:
         return _healthy(report, terminal)
     untold, printed = _untold_facts(report), []
+    most_lines = MOST_LINES + len([*_headlines(_further_outages(report), terminal)])
     for selection in _selections(plan):
         printed = [
             *answer(report, terminal),
@@ -53,7 +58,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
             *_notes(report, terminal),
             *_footer(len(plan) - selection.steps, terminal),
         ]
-        if len(printed) <= MOST_LINES:
+        if len(printed) <= most_lines:
             break
     return printed
 
@@ -105,16 +110,37 @@ def _other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     others = report.pressing_findings
     if others:
         yield from terminal.heading(terminal.say("Also found"))
-    for finding in others[:MOST_OTHER_FINDINGS]:
-        yield from terminal.wrapped(short_title(finding.title), "  ", "    ", style=finding.severity)
-    if (more := len(others) - MOST_OTHER_FINDINGS) > 0:
+    listed = _listed_findings(report)
+    yield from _headlines(listed, terminal)
+    if more := len(others) - len(listed):
         yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', more)}"
+
+
+def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]:
+    for finding in findings:
+        yield from terminal.wrapped(short_title(finding.title), "  ", "    ", style=finding.severity)
+
+
+def _listed_findings(report: Report) -> list[Finding]:
+    return [*report.pressing_findings[:MOST_OTHER_FINDINGS], *_further_outages(report)]
+
+
+def _further_outages(report: Report) -> list[Finding]:
+    """Return the findings beyond the first few that say why yet another resource is down."""
+    others, found = report.pressing_findings, []
+    first = filter(None, (report.verdict.finding, *others[:MOST_OTHER_FINDINGS]))
+    explained = {name for finding in first for name in finding.claim.outages}
+    for finding in others[MOST_OTHER_FINDINGS:]:
+        if not (finding.claim.is_cause_unknown or explained.issuperset(finding.claim.outages)):
+            explained.update(finding.claim.outages)
+            found.append(finding)
+    return found[:MOST_FURTHER_OUTAGES]
 
 
 def _untold_facts(report: Report) -> list[StoryStep]:
     """Return what went wrong or recovered, except for what the state lines and the findings tell."""
     told = {fact for part in report.answer for fact in part.facts}
-    told.update(fact for other in report.pressing_findings[:MOST_OTHER_FINDINGS] for fact in other.claim.facts)
+    told.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
     if finding := report.verdict.finding:
         told.update(finding.claim.facts, *(part.facts for part in finding.parts))
     return [step for step in report.story if step.severity != "notice" and told.isdisjoint(step.facts)]
