@@ -41,8 +41,8 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     report = report.in_local_time
     finding = report.verdict.finding or report.verdict.reminder
     plan = plan_of(finding, report.node_names) if finding else []
-    if report.verdict.is_healthy and not plan:
-        return _healthy(report, terminal)
+    if report.verdict.is_healthy:
+        return _healthy(report, len(plan), terminal)
     untold, printed = _untold_facts(report), []
     most_lines = MOST_LINES + len([*_headlines(_further_outages(report), terminal)])
     for selection in _selections(plan):
@@ -76,10 +76,12 @@ def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
         yield _Selection(_ESSENTIAL, count, 0)
 
 
-def _healthy(report: Report, terminal: Terminal) -> list[str]:
+def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
     """Return the lines for a cluster that needs nothing; what happened in it is told if there is room."""
     head = [*answer(report, terminal), *headline_lines(report.verdict, terminal)]
-    foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(0, terminal)]
+    foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(optional_steps, terminal)]
+    if reminder := report.verdict.reminder:
+        return [*head, *terminal.wrapped(reminder.title), *foot]
     details = terminal.wrapped(report.verdict.cause or "")
     if len(head) + len(details) + len(foot) > MOST_LINES_IF_HEALTHY:
         return [*head, *foot]
@@ -98,7 +100,7 @@ def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect])
     if any(line in part.proof[:1] for group in groups if group.aspect is Aspect.CHANGED for part in group.parts):
         return
     words = " … ".join(proof.marked) or line.text.strip()
-    if words in title or not (proof.deciding or proof.marked):
+    if words in title or not proof.deciding:
         text = Phrase("See {place}", place=place_of(line))
     else:
         text = Phrase("{label}: {text}", label=place_of(line), text=quotation(words))
@@ -138,12 +140,15 @@ def _further_outages(report: Report) -> list[Finding]:
 
 
 def _untold_facts(report: Report) -> list[StoryStep]:
-    """Return what went wrong or recovered, except for what the state lines and the findings tell."""
+    """Return what went wrong or recovered since the headline's trouble, unless the screen already tells it."""
     told = {fact for part in report.answer for fact in part.facts}
     told.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
     if finding := report.verdict.finding:
         told.update(finding.claim.facts, *(part.facts for part in finding.parts))
-    return [step for step in report.story if step.severity != "notice" and told.isdisjoint(step.facts)]
+    untold = [step for step in report.story if step.severity != "notice" and told.isdisjoint(step.facts)]
+    if finding is None or finding.time is None:
+        return [step for step in untold if step.severity == "error"]
+    return [step for step in untold if step.time and step.time >= finding.time]
 
 
 def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
