@@ -23,6 +23,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report import translation
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.incident.changes import change
+from ha_report.incident.wording.times import _UNITS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
 from reports import markdown_details, mermaid_gantt, no_failure, terminal, unexplained_failures
@@ -41,6 +42,7 @@ CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning"
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.UNTOLD
+    yield from (("ha_report/incident/wording/times.py", text) for _, text in _UNITS)
     changes = (*change.SENTENCES.values(), *change.SENTENCES_WITH_USER.values(), change.OTHERWISE)
     yield from (("ha_report/incident/changes/change.py", text) for text in changes)
     failed = (*unexplained_failures.FAILED.values(), unexplained_failures.FAILED_OTHERWISE)
