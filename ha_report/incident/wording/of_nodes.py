@@ -68,13 +68,13 @@ def _standby(slots: Slots) -> Phrase:
 def _is_in_standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
         return Phrase("on-fail=standby keeps {node} in standby until a clean-up", **slots.words)
-    return (
-        Phrase.counted(
+    if slots.since:
+        return Phrase.counted(
             "{node} has been in standby {since}", "{node} have been in standby {since}", len(slots.nodes), **slots.words
         )
-        if slots.since
-        else Phrase.counted("{node} is in standby", "{node} are in standby", len(slots.nodes), **slots.words)
-    )
+    if len(slots.nodes) == 1:  # others use this text without a plural, and a catalogue cannot have it both ways
+        return Phrase("{node} is in standby", **slots.words)
+    return Phrase("{node} are in standby", **slots.words)
 
 
 def _is_in_maintenance(slots: Slots) -> Phrase:

@@ -95,7 +95,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
     pauses = paused(incident, partition)
     if len(pauses) == 1 and (frozen := pauses[0].writer):
         seconds = milliseconds(pauses[0]) / SECOND_MS
-        why = Phrase("{node} was frozen for {seconds} s", node=frozen, seconds=f"{seconds:.1f}")
+        why = _frozen_text(frozen, 1, seconds)
         steps = tuple(look_at_stall(incident, frozen, seconds))
         return Finding(
             title=headline(incident, fact, why),
@@ -249,13 +249,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
         yield Finding(
             severity="warning",
             confidence=OPEN_CAUSE,
-            title=Phrase.counted(
-                "{node} was frozen for {seconds} s",
-                "{node} was frozen {count} times, for up to {seconds} s",
-                len(events),
-                node=node or Phrase("The host"),
-                seconds=f"{seconds:.1f}",
-            ),
+            title=_frozen_text(node or Phrase("The host"), len(events), seconds),
             cause=WHY_FROZEN,
             node=node,
             time=utc(events[0].time_us),
@@ -264,3 +258,10 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             remedy=tuple(look_at_stall(incident, node or Phrase("the node"), seconds)),
             references=("corosync.conf(5): token",),
         )
+
+
+def _frozen_text(node: str, count: int, longest_s: float) -> Phrase:
+    words = {"node": node, "seconds": f"{longest_s:.1f}"}
+    if count == 1:
+        return Phrase("{node} was frozen for {seconds} s", **words)
+    return Phrase("{node} was frozen {count} times, for up to {seconds} s", count=f"{count:,}", **words)
