@@ -13,6 +13,7 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
 from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
+from ha_report.incident.wording.of_resources import how_often
 from ha_report.incident.wording.times import around_all, clock_of, duration_text, for_how_long, since
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
@@ -251,7 +252,7 @@ def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruptio
     if len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in every}) == 1:
         return Phrase("{names}, {length|} around {time}", **words)
     if len(by_name) == 1:
-        return Phrase("{names}, {count} times, the longest {length|} around {time}", count=f"{len(every):,}", **words)
+        return Phrase("{names}, {often}, the longest {length|} around {time}", often=how_often(len(every)), **words)
     return Phrase("{names}, the longest {length|} around {time}", **words)
 
 

@@ -66,7 +66,8 @@ def new_sentences(text: str, printed: set[str]) -> str:
 def certainty(finding: Finding, say: Language) -> str:
     """Return how grave and how certain a finding is, and the rule that found it."""
     confidence = "cause not known" if finding.claim.is_cause_unknown else finding.confidence
-    return f"{say(finding.severity)}, {say(confidence)} ({say('rule {rule}', rule=escaped(finding.rule))})."
+    words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
+    return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
 
 
 def proof(evidence: Iterable[Evidence], longest: int = LONGEST) -> Iterator[str]:

@@ -91,6 +91,7 @@ class Part(NamedTuple):
     speaker: str | None = None  # of a quotation: the program or log
     words: str | None = None  # of a quotation: the words alone
     facts: tuple[str, ...] = ()  # the ids of those that it tells
+    is_trigger: bool = False  # of a change: the files connect it with the failure
 
 
 class Finding(NamedTuple):

@@ -2,26 +2,28 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.incident.changes.change import TICKET
 from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import Kind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.step import Step
-from ha_report.incident.wording.statements import Statement, alike, began, service_interruption, stating, told
+from ha_report.incident.wording.statements import Statement, alike, began, recurred, service_interruption, stating, told
 from ha_report.incident.wording.times import clock_of
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.excerpts import important_steps, story_step
 from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.cause import as_sentence, cause_blocks, has_cause
+from reports.postmortem.cause import as_sentence, cause_blocks, has_cause, stated
+from reports.postmortem.for_outsiders import without_accounts
 from reports.postmortem.sequence import relevant_steps
 from reports.postmortem.subject import Subject
 from reports.report_data import Block, Postmortem, Report
 
 MOST_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
-UNKNOWN_REPAIR = Phrase("The records do not show that the cause has been corrected.")
+UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
 _TRIGGERS = (Kind.FAILED, Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN, Kind.FENCING_FAILED)
 _OPEN_MATTERS = (
     Kind.ABSENT,
@@ -48,7 +50,7 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[Step]) -> 
     subject = Subject(incident, report)
     if report.verdict.severity != "error" and not (report.state.has_trouble or subject.finding):
         summary = paragraph([as_sentence(report.verdict.sentence), *_period(subject)])
-        return Postmortem(_title(subject, None), ((Phrase("Summary"), summary),))
+        return Postmortem(_title(subject, None), ((Phrase("Summary"), without_accounts(incident, summary)),))
     steps = relevant_steps(subject, story)
     sections = {
         Phrase("Summary"): (*paragraph(_summary(subject)), *paragraph(_period(subject))),
@@ -58,7 +60,8 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[Step]) -> 
         Phrase("What was done"): bullets(_done(subject, steps)),
         Phrase("What remains"): bullets(_remaining(subject, steps)),
     }
-    return Postmortem(_title(subject, subject.onset_us), tuple(entry for entry in sections.items() if entry[1]))
+    filled = tuple((heading, without_accounts(incident, blocks)) for heading, blocks in sections.items() if blocks)
+    return Postmortem(_title(subject, subject.onset_us), filled)
 
 
 def _title(subject: Subject, onset_us: int | None) -> str:
@@ -68,9 +71,9 @@ def _title(subject: Subject, onset_us: int | None) -> str:
 
 
 def _summary(subject: Subject) -> Iterator[str | Statement]:
-    """Yield what went wrong first, how long service was interrupted, and whether it is over."""
+    """Yield what went wrong first and why, how long service was interrupted, and whether it is over."""
     state = subject.report.state
-    yield _opening(subject)
+    yield from _opening(subject)
     if outages := impact.outages(subject) or subject.of_kind(Kind.NOT_PROMOTED):
         yield service_interruption(subject.incident, outages)
     elif state.outages:
@@ -81,16 +84,27 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
         yield stating(Phrase("The cluster now reports all services as running"), running)
 
 
-def _opening(subject: Subject) -> str | Statement:
-    """Return the first thing that went wrong, without its cause, which has a section of its own."""
-    incident, finding = subject.incident, subject.finding
+def _opening(subject: Subject) -> Iterator[str | Statement]:
+    """Yield the first thing that went wrong and the cause; only the latter where it tells both."""
+    finding, first = subject.origin or subject.finding, _first_trouble(subject)
+    if finding is None or not has_cause(finding):
+        yield first or as_sentence(subject.report.verdict.sentence)
+        return
+    if first and first.facts[0] not in finding.claim.facts:
+        yield first
+    yield from stated(finding)
+
+
+def _first_trouble(subject: Subject) -> Statement | None:
+    """Return the first thing that went wrong; the failures of one operation are counted over all nodes."""
     unplanned = [fact for fact in subject.of_kind(*_TRIGGERS) if fact.how != "request"]
     outages = [fact._replace(end=None) for fact in subject.of_kind(Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE)]
-    if triggers := unplanned or outages or subject.of_kind(Kind.ABSENT):
-        return began(incident, alike(triggers)[0], clock_of(incident))
-    if finding is None or not has_cause(finding):
-        return as_sentence(subject.report.verdict.sentence)
-    return Phrase("The records show a problem with {name|the cluster}.", name=finding.resource or finding.node)
+    if not (troubles := unplanned or outages or subject.of_kind(Kind.ABSENT)):
+        return None
+    first, clock = troubles[0], clock_of(subject.incident)
+    failure = Kind.FAILED, first.resource, first.detail, first.how
+    same = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
+    return recurred(same, clock) if len(same) > 1 else began(subject.incident, alike(troubles)[0], clock)
 
 
 def _period(subject: Subject) -> Iterator[str]:
@@ -116,6 +130,8 @@ def _timeline(subject: Subject, steps: Sequence[Step]) -> Iterator[Block]:
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
     yield Block("table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown)))
     notes = [_TERMS[step.facts[0].kind] for step in shown if step.facts[0].kind in _TERMS]
+    if any(step.facts[0].kind is Kind.TICKET or step.facts[0].how == TICKET for step in shown):
+        notes.append(Phrase("A ticket is the permission for one site to run a service."))
     if len(shown) < len(steps):
         notes.insert(0, Phrase("These are the main {count} of {all} events.", count=len(shown), all=f"{len(steps):,}"))
     yield from paragraph(notes)

@@ -3,9 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.incident.finding import Aspect, Finding, Topic
+from ha_report.incident.operations.failure_wording import exited_with
 from ha_report.translation import Phrase
 from reports.finding_parts import reworded, without_clue
 from reports.postmortem.blocks import paragraph
+from reports.postmortem.for_outsiders import with_whole_paths, without_source_place
 from reports.postmortem.subject import Subject
 from reports.report_data import Block
 
@@ -15,23 +17,31 @@ MOST_OTHER_CAUSES = 2
 
 def has_cause(finding: Finding | None) -> bool:
     """Say whether a finding names a cause that is certain or likely."""
-    return finding is not None and not finding.claim.is_cause_unknown and finding.confidence != "possible"
+    if finding is None or finding.claim.is_cause_unknown or finding.confidence == "possible":
+        return False
+    return not _has_only_exit_status(finding.title)
+
+
+def _has_only_exit_status(title: object) -> bool:
+    if not isinstance(title, Phrase):
+        return False
+    return title.template == exited_with(0).template or any(
+        map(_has_only_exit_status, title.parts or title.words.values())
+    )
 
 
 def cause_blocks(subject: Subject) -> Iterator[Block]:
-    """Yield the cause with what proves it; for an unknown one a single sentence, and the error of the failing program."""
+    """Yield the details of the cause that the summary states, and further causes; of an unknown one, what is known."""
     finding = subject.origin or subject.finding
     if finding is None or not has_cause(finding):
-        yield from paragraph([Phrase("The records do not establish the cause.")])
+        yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(subject)])
         yield from _quotation(subject, "")
         return
     others = _other_causes(subject, finding)[:MOST_OTHER_CAUSES]
-    earlier = [other for other in others if other.time and finding.time and other.time < finding.time]
-    yield from (block for other in earlier for block in paragraph(_stated(other)))
-    yield from paragraph([*_stated(finding), *_details(subject, finding)])
-    if not finding.claim.faulty:
+    yield from paragraph(_details(subject, finding))
+    if not (finding.claim.faulty and _details(subject, finding)):
         yield from _quotation(subject, without_clue(finding.title))
-    yield from (block for other in others if other not in earlier for block in paragraph(_stated(other)))
+    yield from (block for other in others for block in paragraph(stated(other)))
 
 
 def as_sentence(title: str) -> str:
@@ -40,8 +50,10 @@ def as_sentence(title: str) -> str:
     return plain if plain.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=plain)
 
 
-def _stated(finding: Finding) -> Iterator[str]:
-    yield as_sentence(reworded(_without_end(finding), "failed its monitor", Phrase("failed a health check")))
+def stated(finding: Finding) -> Iterator[str]:
+    """Yield the cause in one sentence, and a reservation unless it is certain."""
+    title = reworded(_without_end(finding), "failed its monitor", Phrase("failed a health check"))
+    yield as_sentence(with_whole_paths(title, finding))
     if finding.confidence != "certain":
         yield Phrase("This is the most likely cause; the records do not prove it.")
 
@@ -60,7 +72,30 @@ def _details(subject: Subject, finding: Finding) -> list[str]:
     details = [part.sentence for part in parts if part.proof and finding.confidence == "certain"][:MOST_DETAILS]
     changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
     faulty = finding.claim.faulty
+    if triggers := _triggers(subject):
+        return [*triggers, *details]
+    if subject.causing_changes and not changes:  # a chain of reasons, which ends with its origin
+        return _origin(subject) or details
     return [*details, *[change for change in changes if faulty and faulty in change][-1:]]
+
+
+def _triggers(subject: Subject) -> list[str]:
+    return [part.sentence for part in subject.parts(Aspect.CHANGED) if part.is_trigger]
+
+
+def _origin(subject: Subject) -> list[str]:
+    """Return the first sentence of the cause that tells a change, after the one on what that brought about."""
+    sentences = [sentence for part in subject.parts(Aspect.CAUSE) for sentence in _sentences(part.sentence)]
+    for place, sentence in enumerate(sentences):
+        if any(fact.detail and fact.detail in sentence for fact in subject.causing_changes):
+            return sentences[: place + 1][-MOST_DETAILS:]
+    return []
+
+
+def _sentences(text: str) -> list[str]:
+    if isinstance(text, Phrase) and text.parts and all(part.rstrip().endswith(".") for part in text.parts):
+        return [sentence for part in text.parts for sentence in _sentences(part)]
+    return [text]
 
 
 def _quotation(subject: Subject, title: str) -> Iterator[Block]:
@@ -68,7 +103,7 @@ def _quotation(subject: Subject, title: str) -> Iterator[Block]:
     for part in subject.parts(Aspect.SAID)[:1]:
         if part.words and part.words not in title:
             yield from paragraph([Phrase("The error message was:")])
-            yield Block("quotation", ((part.words,),))
+            yield Block("quotation", ((without_source_place(part.words),),))
 
 
 def _other_causes(subject: Subject, first: Finding) -> list[Finding]:

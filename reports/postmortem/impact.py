@@ -21,9 +21,9 @@ def outages(subject: Subject) -> list[Fact]:
 def impact_statements(subject: Subject) -> Iterator[Statement]:
     """Yield how long each service was down, those with the same length together, then what else affected it."""
     by_service = grouped(outages(subject), lambda fact: fact.resource)
-    ongoing = {name: own[0] for name, own in by_service.items() if own[0].lasts and own[0].begin.earliest_us}
+    ongoing = {name: own[-1] for name, own in by_service.items() if own[-1].lasts and own[-1].begin.earliest_us}
     yield from told(subject.incident, ongoing.values(), clock_of(subject.incident))
-    summed = (own for name, own in by_service.items() if name not in ongoing)
+    summed = filter(None, (own[:-1] if name in ongoing else own for name, own in by_service.items()))
     for same in grouped(summed, lambda own: _downtime_key(subject, own)).values():
         yield total_downtime(subject.incident, [fact for own in same for fact in own])
     doubts = {fact.resource: fact for fact in subject.of_kind(Kind.UNSEEN) if fact.resource not in by_service}

@@ -9,9 +9,12 @@ from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.facts.of_people import change_facts
 from ha_report.incident.finding import Aspect
+from ha_report.incident.phrases import listed
 from ha_report.incident.story.step import Step
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.incident.wording.statements import began
 from ha_report.times import microseconds
+from ha_report.translation import Phrase
 from reports.postmortem.subject import Subject
 
 _INTERNAL = (Kind.DC, Kind.BANNED, Kind.DEVICE_TRIED, Kind.UNSEEN)
@@ -27,11 +30,29 @@ def relevant_steps(subject: Subject, story: Sequence[Step]) -> list[Step]:
     shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(subject, step)]
     own |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
     own |= _repairs(subject)
-    return [
-        step
+    steps = [
+        _with_outcome(subject, step)
         for step in shown
         if any(fact.id in own or (subject.covers(step.time_us) and _concerns(subject, fact)) for fact in step.facts)
     ]
+    return sorted([*_untold_causes(subject, steps), *steps], key=lambda step: step.time_us or 0)
+
+
+def _untold_causes(subject: Subject, steps: Sequence[Step]) -> list[Step]:
+    """Return a step for each change that belongs to the cause and is in none of `steps`."""
+    told = {fact.id for step in steps for fact in step.facts}
+    untold = (fact for fact in subject.causing_changes if fact.id not in told)
+    return [Step(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in untold]
+
+
+def _with_outcome(subject: Subject, step: Step) -> Step:
+    """Return a clean-up that did not help as the retry that it was, so that nobody takes it for a repair."""
+    cleaned = {fact.resource for fact in step.facts if fact.kind is Kind.CLEANED_UP}
+    failures = subject.of_kind(Kind.FAILED) if cleaned else []
+    later = (fact for fact in failures if ((fact.end or fact.begin).time_us or 0) > (step.time_us or 0))
+    names = sorted({fact.resource for fact in later if fact.resource and fact.resource in cleaned})
+    text = Phrase("The cluster was allowed to retry {resources}, which failed again", resources=listed(names))
+    return step._replace(statement=step.statement._replace(text=text)) if names else step
 
 
 def _triggers(subject: Subject, story: Sequence[Step]) -> list[Step]:
@@ -40,7 +61,8 @@ def _triggers(subject: Subject, story: Sequence[Step]) -> list[Step]:
     onset_us = subject.onset_us or subject.end_us
     changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
     found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
-    if any(outage.how == "request" for outage in subject.of_kind(Kind.DOWN)[:1]):
+    is_shutdown = any(absence.how == "request" and absence.lasts for absence in subject.of_kind(Kind.ABSENT))
+    if not is_shutdown and any(outage.how == "request" for outage in subject.of_kind(Kind.DOWN)[:1]):
         requests = (step for step in changes if step.facts[0].how in (*OF_CONFIGURATION, "request"))
         found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
     if any(outage.lasts for outage in subject.of_kind(Kind.DOWN)):

@@ -53,7 +53,29 @@ class Subject:
             failure for fact in known if fact.kind is Kind.DOWN and fact.lasts for failure in self._failures_in(fact)
         ]
         facts = with_effects(self.incident, [*known, *causes])
-        return [fact for fact in facts if fact.kind is Kind.FAILED or serves(self.incident, fact.resource or "")]
+        own = [fact for fact in facts if fact.kind is Kind.FAILED or serves(self.incident, fact.resource or "")]
+        return _without_earlier_moves([fact for fact in own if not self._is_intended(fact)])
+
+    def _is_intended(self, fact: Fact) -> bool:
+        stopped = self.report.state.stopped_as_configured
+        return (
+            fact.kind is Kind.DOWN
+            and fact.lasts
+            and any(fact.resource in primitives_in(self.incident, name) for name in stopped)
+        )
+
+    @cached_property
+    def causing_changes(self) -> list[Fact]:
+        """The changes that the explanation gives as the trigger or as a part of the cause."""
+        finding = self.origin or self.finding
+        if finding is None:
+            return []
+        parts = [part for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE]
+        proof = [line for part in parts for line in part.proof]
+        lines = {
+            (line.file, line.line) for line in (proof if proof or self.parts(Aspect.CHANGED) else finding.evidence)
+        }
+        return [fact for fact in facts_of(self.incident, Kind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
 
     def _failures_in(self, outage: Fact) -> Iterator[Fact]:
         failures = of_resource(self.incident, outage.resource or "", Kind.FAILED)
@@ -99,6 +121,14 @@ class Subject:
     def covers(self, time_us: int | None) -> bool:
         """Say whether a time belongs to the incident."""
         return time_us is not None and self.onset_us is not None and self.onset_us <= time_us <= self.end_us
+
+
+def _without_earlier_moves(facts: Sequence[Fact]) -> list[Fact]:
+    """Return the facts without the requested moves that were complete before a lasting outage began."""
+    outages = [fact for fact in facts if fact.kind is Kind.DOWN]
+    begin_us = min((fact.span[0] for fact in outages if fact.lasts), default=0)
+    moves = {fact.id for fact in outages if fact.how == "request" and fact.span[1] < begin_us}
+    return [fact for fact in facts if moves.isdisjoint((fact.id, fact.follows))]
 
 
 def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:

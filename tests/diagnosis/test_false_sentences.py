@@ -21,7 +21,7 @@ pytestmark = [pytest.mark.long, pytest.mark.field]
         ("recorded/16/in", "node01 and node02 lost contact", "was cut off"),
         ("recorded/19/in", "node01 was fenced", "Split brain"),
         ("recorded/20/in", "node02 was rebooted cleanly", "node01 kept running"),
-        ("recorded/21/in", "Link 0 between", "went down 2 times"),
+        ("recorded/21/in", "Link 0 between", "went down twice"),
     ],
 )
 def test_the_findings_tell_what_happened(field, case, true, false):

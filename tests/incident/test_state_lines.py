@@ -55,4 +55,4 @@ def test_a_sentence_with_no_fact_or_an_unknown_one_is_caught(read):
 
 def test_one_length_does_not_stand_for_several_interruptions(read):
     incident = read(start(0), stop(100), start(109), stop(200), start(204))
-    assert "Was down: web, 2 times, the longest for 9 s around 10:01:40" in state_lines(incident)
+    assert "Was down: web, twice, the longest for 9 s around 10:01:40" in state_lines(incident)

@@ -91,7 +91,7 @@ def test_a_fencing_that_worked_is_told_apart_from_later_ones_that_failed():
     ]
     assert story_of(events) == [
         "node02 was fenced by node01",
-        "The fencing of node02 failed 2 times, first at 02:01:30",
+        "The fencing of node02 failed twice, first at 02:01:30",
     ]
 
 

@@ -9,6 +9,8 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.finding import Claim
+from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
@@ -102,9 +104,9 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
 
 def test_the_cause_is_told_once_and_an_earlier_incident_not_at_all(sections):
     found = sections(EXPIRED)
-    assert [heading for heading, text in found.items() if "has expired" in text] == ["Cause"]
+    assert [heading for heading, text in found.items() if "has expired" in text] == ["Summary"]
     assert not [text for text in found.values() if "02:01:0" in text]
-    assert "that the cause has been corrected" in found["What remains"]
+    assert "the cause has yet to be corrected" in found["What remains"]
 
 
 def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
@@ -141,9 +143,9 @@ def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shor
     assert f"the main {MOST_LINES} of" in timeline
 
 
-def test_the_cause_begins_with_the_error_from_which_the_headline_followed():
+def test_the_summary_has_the_error_from_which_the_headline_followed():
     text = render(report_of(Path(__file__).parents[1] / "data/units/back-before-the-token"))
-    assert "## Cause\n\nspool could not stop on node01" in text
+    assert "spool could not stop on node01" in text.partition("## Impact")[0]
 
 
 def test_a_second_cause_on_another_node_follows_the_first():
@@ -151,4 +153,15 @@ def test_a_second_cause_on_another_node_follows_the_first():
     first = NO_ROUTE._replace(claim=Claim(faulty="eth1"))
     second = first._replace(title=title, node="node01", claim=Claim(faulty="192.168.200.50", facts=("failed-1",)))
     text = render(build_report(nic_none(), [first, second], version=VERSION))
-    assert f"## Cause\n\n{NO_ROUTE.title}.\n\n{title}." in text
+    assert text.index(NO_ROUTE.title) < text.index("## Impact") < text.index(f"## Cause\n\n{title}.")
+
+
+def test_the_trigger_is_told_without_the_account_of_the_employee():
+    text = render(report_of(demo.path("outage")))
+    assert "oncall" not in text
+    assert all("An administrator changed the owner of /var/lib/shop" in half for half in text.split("## Cause"))
+
+
+def test_rounding_keeps_a_bound_true():
+    assert for_how_long(Bounds(170_000_000, None)) == "for at least 2 min"
+    assert for_how_long(Bounds(0, 130_000_000)) == "for at most 3 min"

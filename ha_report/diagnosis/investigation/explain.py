@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
 from ha_report.incident.model import has_name
-from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.failure_wording import exited_with, reported_reason
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
 from ha_report.translation import Phrase
@@ -258,7 +258,7 @@ def _with_end(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypoth
     if end is None or end.by is not EndedBy.ERROR:
         return known
     sources = (*known.sources, *filter(None, [end.source]))
-    return known._replace(clause=Phrase("it exited with status {status}", status=end.status), cause="", sources=sources)
+    return known._replace(clause=exited_with(end.status), cause="", sources=sources)
 
 
 def _naming(fault: Hypothesis, lines: Sequence[Statement]) -> Hypothesis:

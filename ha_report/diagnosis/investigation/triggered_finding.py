@@ -65,17 +65,24 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
             sentence = Phrase(
                 "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
             )
-        return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources))
+        return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources), is_trigger=True)
     first = activity.texts[0][1]
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
-    if trigger.words and trigger.source != first:
+    if trigger.changed:
+        sentence = Phrase(
+            "{files} changed on {node} while {name} ran, from {time}.",
+            files=trigger.changed,
+            name=activity.name,
+            **words,
+        )
+    elif trigger.words and trigger.source != first:
         sentence = Phrase(
             "On {node}, {occasion} at {time}: {words}.",
             occasion=activity.clause,
             words=trigger.words,
             **words,
         )
-    return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)))
+    return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)), is_trigger=True)
 
 
 def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger) -> tuple[str, ...]:
@@ -90,9 +97,9 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
         return steps if actor.change else (step, *steps[place:])
     if finding.confidence in (OPEN_CAUSE, "possible") and trouble.operation != "stop":
         return Phrase(
-            "Check what was done when {occasion}, and undo it on each node that has this change.",
+            "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
             occasion=next(_occasions(trigger)),
             **words,
         ), *steps
-    step = Phrase("Check what {name} did on {node}, and keep it from doing so again on any node.", **words)
+    step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
     return steps if actor.change else (*steps[:place], step, *steps[place:])

@@ -49,6 +49,7 @@ class Trigger(NamedTuple):
     source: Source | None = None
     within: Activity | None = None  # the job or package of which it was a part
     is_named: bool = True  # False: it changed a file of the service, but no message points to that
+    changed: str = ""  # the files that changed while it ran
 
 
 class _Search(NamedTuple):
@@ -198,7 +199,7 @@ def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
         if edited_us and (activity := _only_one_running(search, edited_us)):
             status = status_of(search.incident, search.node, thing)
             path = thing if status and status.exists else posixpath.dirname(thing)
-            yield Trigger(activity, Phrase("{path} changed while it ran", path=path))
+            yield Trigger(activity, changed=path)
 
 
 def _editing_the_thing(search: _Search) -> Iterator[Trigger]:
@@ -283,8 +284,8 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
         is_idle = not any(stay.begin_us - TRIGGER_ACTS <= time_us <= (stay.end_us or time_us) for stay in stays)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
         if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
-            words = Phrase("files in {folder} changed while it ran", folder=folder)
-            yield Trigger(job, words, Source(line.file, line.line), is_named=bool(search.message.words))
+            files = Phrase("Files in {folder}", folder=folder)
+            yield Trigger(job, source=Source(line.file, line.line), changed=files, is_named=bool(search.message.words))
 
 
 def _changing_its_files(search: _Search) -> Iterator[Trigger]:

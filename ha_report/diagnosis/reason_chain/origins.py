@@ -120,7 +120,7 @@ def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
-            Phrase("Activate the ticket when this site is ready:"),
+            Phrase("Confirm that no other site runs the service, then activate the ticket:"),
             cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)

@@ -77,6 +77,8 @@ class Change(NamedTuple):
             return _switch(self) or _timeout(self) or _setting(self)
         if self.kind in OF_CONFIGURATION:
             return _placement(self) or _object(self)
+        if (self.kind, self.effect) == (FILE, CHANGED) and (known := _owner_or_mode(self)):
+            return known
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
         key = self.kind, self.effect
         template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, OTHERWISE)
@@ -94,6 +96,17 @@ def attributed(change: Change, nodes: str | None, when: str | None = None) -> Ph
     if change.kind in OF_NODE and nodes:
         what = Phrase("{change} on {node}", change=what, node=nodes)
     return Phrase("{change} {when}", change=what, when=when) if when else what
+
+
+def _owner_or_mode(change: Change) -> Phrase | None:
+    """Return what was done to a file, if the command shows it."""
+    program = (change.command or "").partition(" ")[0].rpartition("/")[2]
+    words = {"user": change.user, "subject": change.subject, "after": change.after}
+    if program == "chown":
+        return Phrase("{user|Someone} changed the owner of {subject} (now {after})", **words)
+    if program == "chmod":
+        return Phrase("{user|Someone} changed the mode of {subject} (now {after})", **words)
+    return None
 
 
 def _switch(change: Change) -> Phrase | None:

@@ -120,3 +120,8 @@ def where(failures: list[Failure]) -> str:
     """Return " on node02", or "" if no line names a node."""
     nodes = listed(failure.node for failure in failures if failure.node)
     return Phrase(" on {nodes}", nodes=nodes) if nodes else ""
+
+
+def exited_with(status: object) -> Phrase:
+    """Return the clause for a service that left nothing but its exit status."""
+    return Phrase("it exited with status {status}", status=status)

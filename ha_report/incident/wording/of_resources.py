@@ -78,16 +78,21 @@ def _failed(slots: Slots) -> Phrase:
     return repeated(what, slots)
 
 
+def how_often(count: int) -> Phrase:
+    """Return "twice", "3 times"."""
+    return {2: Phrase("twice")}.get(count) or Phrase("{count} times", count=f"{count:,}")
+
+
 def repeated(what: Phrase, slots: Slots) -> Phrase:
     """Return what happened with its time, and how often if that was more than once."""
-    words = {"what": what, "count": f"{slots.fact.occurrences:,}", "when": slots.when, "last": slots.last}
+    words = {"what": what, "often": how_often(slots.fact.occurrences), "when": slots.when, "last": slots.last}
     if slots.fact.occurrences == 1:
         return Phrase("{what} {when|}", **words)
     if slots.when and slots.last and slots.when != slots.last:
-        return Phrase("{what} {count} times, first {when} and last {last}", **words)
+        return Phrase("{what} {often}, first {when} and last {last}", **words)
     if slots.when and not slots.last:
-        return Phrase("{what} {count} times, first {when}", **words)
-    return Phrase("{what} {count} times {when|}", **words)
+        return Phrase("{what} {often}, first {when}", **words)
+    return Phrase("{what} {often} {when|}", **words)
 
 
 def _went_down(slots: Slots) -> Phrase:

@@ -1,5 +1,6 @@
 """Words that follow the bounds of a time or a length: "at", "about", "between", "at least"."""
 
+import math
 from collections.abc import Callable
 from functools import lru_cache
 
@@ -64,18 +65,24 @@ def for_how_long(length: Bounds) -> str:
     if most_us is not None and most_us <= least_us * _CLOSE:
         return Phrase("for about {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
     if least_us < SECOND:
-        return "" if most_us is None else Phrase("for at most {length}", length=duration_text(most_us / SECOND))
+        return (
+            "" if most_us is None else Phrase("for at most {length}", length=duration_text(most_us / SECOND, math.ceil))
+        )
     if most_us is None or most_us - least_us > WIDEST_RANGE:
-        return Phrase("for at least {length}", length=duration_text(least_us / SECOND))
-    return Phrase("for {least} to {most}", least=duration_text(least_us / SECOND), most=duration_text(most_us / SECOND))
+        return Phrase("for at least {length}", length=duration_text(least_us / SECOND, math.floor))
+    return Phrase(
+        "for {least} to {most}",
+        least=duration_text(least_us / SECOND, math.floor),
+        most=duration_text(most_us / SECOND, math.ceil),
+    )
 
 
-def duration_text(seconds: float) -> str:
-    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days"."""
+def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
+    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days".  A lower bound has to be `rounded` down, an upper one up."""
     if seconds < _TWO_DIGITS:
-        return Phrase("{count} s", count=f"{seconds:.1f}".removesuffix(".0"))
+        return Phrase("{count} s", count=f"{rounded(seconds * 10) / 10:.1f}".removesuffix(".0"))
     size, template = next(unit for unit in _UNITS if seconds < _MOST_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
-    return Phrase(template, count=f"{seconds / size:,.0f}")
+    return Phrase(template, count=f"{rounded(seconds / size):,}")
 
 
 def around_all(times: list[Bounds]) -> Bounds:

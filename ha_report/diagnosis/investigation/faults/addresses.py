@@ -63,7 +63,7 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
         return None
     process = f"{holder.process} (pid {holder.pid})" if holder.pid else holder.process
     words = {"process": process, "node": inquiry.node, "port": port}
-    fact = Phrase("{process} was still using the port on {node} when these files were collected.", **words)
+    fact = Phrase("{process} was still using the port on {node} when the logs were collected.", **words)
     verify = inquiry.here(
         Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
     )
