@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.incident.facts.model import Kind
 from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.operations.failure_wording import exited_with
 from ha_report.translation import Phrase
@@ -73,7 +74,8 @@ def _details(subject: Subject, finding: Finding) -> list[str]:
     changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
     faulty = finding.claim.faulty
     if triggers := _triggers(subject):
-        return [*triggers, *details]
+        is_chain = not (faulty or subject.of_kind(Kind.FAILED))  # its last reason is what the trigger brought about
+        return [*triggers, *([part.sentence for part in parts if part.proof][-1:] if is_chain else details)]
     if subject.causing_changes and not changes:  # a chain of reasons, which ends with its origin
         return _origin(subject) or details
     return [*details, *[change for change in changes if faulty and faulty in change][-1:]]

@@ -47,7 +47,7 @@ class Obstacles(NamedTuple):
         causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MOST_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MOST_REASONS]
         return tuple(
-            Part(aspect, link.text + ".", quotes(incident, self.sources([link])))
+            Part(aspect, link.text + ".", quotes(incident, self.sources([link])), is_trigger=link.kind == CHANGE)
             for aspect, links in ((Aspect.CAUSE, causes), (Aspect.CHANGED, changes))
             for link in links
         )
