@@ -65,7 +65,7 @@ def new_sentences(text: str, printed: set[str]) -> str:
 
 def certainty(finding: Finding, say: Language) -> str:
     """Return how grave and how certain a finding is, and the rule that found it."""
-    confidence = "cause not known" if finding.claim.is_cause_unknown else finding.confidence
+    confidence = "cause not known" if finding.claim.lacks_cause else finding.confidence
     words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
     return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
 

@@ -117,7 +117,8 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MOST_ROWS]:
-        title = f"{say.text(finding.title)} ({say(finding.confidence)})"
+        confidence = say("cause not known") if finding.claim.lacks_cause else say(finding.confidence)
+        title = f"{say.text(finding.title)} ({confidence})"
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)

@@ -70,7 +70,7 @@ def error_verdict(incident: Incident, finding: Finding) -> Verdict:
 
 def finding_verdict(finding: Finding) -> Verdict:
     """Return a finding as the verdict."""
-    confidence = None if finding.claim.is_cause_unknown else finding.confidence
+    confidence = None if finding.claim.lacks_cause else finding.confidence
     return Verdict(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 

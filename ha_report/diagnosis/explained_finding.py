@@ -98,8 +98,19 @@ def explained(
             depth=draft.claim.depth if is_own else Depth.CAUSE,
             faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
             tested=tuple(each for each in tested if each.clause),
+            only_quotes=_only_quotes(draft, explanation),
         ),
     )
+
+
+def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
+    """Say whether a deciding line is all that is known of the cause."""
+    cause = explanation.cause
+    if explanation.fault or cause.status is Status.SHOWN or cause.time_helps:
+        return False
+    if cause.basis is Basis.RULE:
+        return draft.claim.only_quotes
+    return bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and explanation.headline)
 
 
 def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:

@@ -57,6 +57,7 @@ class Claim(NamedTuple):
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
+    only_quotes: bool = False  # its reason is a program's own words, which no row, class or fact explains
 
     @property
     def is_about_future(self) -> bool:
@@ -67,6 +68,11 @@ class Claim(NamedTuple):
     def is_cause_unknown(self) -> bool:
         """Whether it is sure of a failure, but not of its cause."""
         return self.depth in (Depth.FAILURE, Depth.STATE)
+
+    @property
+    def lacks_cause(self) -> bool:
+        """Whether reports say "cause not known".  A quoted reason alone is no cause, though it ranks like one."""
+        return self.is_cause_unknown or (self.only_quotes and self.caused_by is None)
 
 
 class Aspect(Enum):

@@ -18,7 +18,7 @@ MOST_OTHER_CAUSES = 2
 
 def has_cause(finding: Finding | None) -> bool:
     """Say whether a finding names a cause that is certain or likely."""
-    if finding is None or finding.claim.is_cause_unknown or finding.confidence == "possible":
+    if finding is None or finding.claim.lacks_cause or finding.confidence == "possible":
         return False
     return not _has_only_exit_status(finding.title)
 

@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from reports.verdict import finding_verdict
 from tests.rules.incidents import diagnosed
 from tests.rules.small_cases import NAMES, findings_on
 
@@ -22,6 +23,19 @@ def test_no_finding_is_certain_that_leaves_its_cause_open():
     left_open = [(confidence, text) for confidence, text in texts if LEFT_OPEN.search(text)]
     assert left_open
     assert [text for confidence, text in left_open if confidence == "certain"] == []
+
+
+@pytest.mark.parametrize(
+    ("reason", "shown"), [("The ledger is unbalanced", None), ("No space left on device", "likely")]
+)
+def test_a_deciding_line_of_no_known_class_is_no_cause(tmp_path, reason, shown):
+    (tmp_path / "crm.txt").write_text("primitive books ocf:site:books\n")
+    (tmp_path / "messages").write_text(
+        "Nov 23 02:01:36 node01 pacemaker-controld[94]:  notice:"
+        f" Result of start operation for books on node01: error ({reason})\n"
+    )
+    finding = diagnosed(tmp_path)[0]
+    assert (finding.confidence, finding_verdict(finding).confidence) == ("likely", shown)
 
 
 def test_no_row_is_certain_that_leaves_its_cause_open():

@@ -211,7 +211,7 @@ def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: b
         title=failure_title(failures, clause or _result(first)),
         cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
         parts=(*(failed_alike(incident, first) if is_bare else ()),),
-        claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
+        claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE, only_quotes=bool(reason)),
         remedy=(
             *(() if is_last_resort else possibly_running(incident, failures)),
             *(steps_of(incident, first, answer) if answer else _look_closer(incident, first)),
