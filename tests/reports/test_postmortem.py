@@ -104,7 +104,8 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
 
 def test_the_cause_is_told_once_and_an_earlier_incident_not_at_all(sections):
     found = sections(EXPIRED)
-    assert [heading for heading, text in found.items() if "has expired" in text] == ["Summary"]
+    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*has expired", text)] == ["Summary"]
+    assert re.search("(?m)^> .*has expired", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]
 
