@@ -101,9 +101,12 @@ def _in_short(finding: Finding) -> str:
     """Return the cause of a finding, and the end of what followed."""
     parts = [part for group in labelled_parts(finding) for part in group.parts]
     causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
-    return Phrase.joined(
-        [*causes, *[part.sentence for part in parts if part.aspect in (Aspect.IMPACT, Aspect.MEANING)][-1:]]
-    )
+    effects = [
+        part.sentence
+        for part in parts
+        if part.aspect in (Aspect.IMPACT, Aspect.MEANING) and part.sentence.removesuffix(".") not in finding.title
+    ]
+    return Phrase.joined([*causes, *effects[-1:]])
 
 
 def has_logs(incident: Incident) -> bool:
