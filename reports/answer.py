@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
 from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
 from ha_report.incident.wording.of_resources import how_often
-from ha_report.incident.wording.times import around_all, clock_of, duration_text, for_how_long, since
+from ha_report.incident.wording.times import clock_of, duration_text, for_how_long, since, since_all
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from reports.formatting import list_text
@@ -125,7 +125,7 @@ def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, S
     if not begins:
         text = names
     elif len(begins) == len(facts) and times[-1] - times[0] <= ABOUT:
-        text = Phrase("{names}, {since}", names=names, since=since(around_all([*begins.values()]), clock))
+        text = Phrase("{names}, {since}", names=names, since=since_all([*begins.values()], clock))
     elif len(facts) <= FEW:
         each = (Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts)
         text = Phrase.joined(each, ", ")

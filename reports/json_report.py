@@ -249,7 +249,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "resource": finding.resource,
         "node": finding.node,
         "time": iso(finding.time),
-        "facts": list(finding.claim.facts),
+        "facts": list(dict.fromkeys((*finding.claim.facts, *finding.claim.stated))),
         "evidence": [line._asdict() for line in finding.evidence],
         "remedy": list(finding.remedy),
         "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],

@@ -31,6 +31,7 @@ def render(summary: Summary) -> str:
         "cluster": summary.cluster.name,
         "status": status_of(summary.state).name.lower(),
         "summary": "; ".join(part.whole for part in summary.answer),
+        "summary_facts": list(dict.fromkeys(fact for part in summary.answer for fact in part.facts)),
         "headline": short_title(verdict.sentence),
         "state": state_entry(summary.state),
         "cause": _cause(verdict.finding, summary) if verdict.finding else None,

@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.incident.changes.change import Change
+from ha_report.incident.facts.model import Fact
 from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.history.downtime import Gap
 from ha_report.incident.model import (
@@ -118,7 +119,8 @@ class Bar(NamedTuple):
     evidence: Evidence | None = None
     track: int = 0  # position from the top among bars that overlap
     tracks: int = 1  # number of bars that overlap
-    since: datetime | None = None  # when its state began, if the bar shows only a later part of that
+    facts: tuple[str, ...] = ()  # the ids of those that it draws
+    outage: Fact | None = None  # whose begin or length its label tells; the bar may show only a part of it
 
 
 class Lane(NamedTuple):
@@ -130,6 +132,7 @@ class Lane(NamedTuple):
     marks: tuple[Mark, ...] = ()
     members: tuple["Lane", ...] = ()  # lanes that are folded into this one
     note: str | None = None  # the agent of a resource
+    instance_of: str | None = None  # the cloned resource, if the lane has the name of a node that ran it
 
 
 class Density(NamedTuple):

@@ -57,6 +57,7 @@ class Claim(NamedTuple):
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
+    stated: tuple[str, ...] = ()  # the ids of facts that its title tells, but that it does not explain
     only_quotes: bool = False  # its reason is a program's own words, which no row, class or fact explains
 
     @property

@@ -26,6 +26,7 @@ from reports.event_rows import table_of
 from reports.formatting import message_text
 from reports.report_data import Bar, Lane, Mark, Timeline
 from reports.timeline.affected import fold_quiet, with_members
+from reports.timeline.bar_facts import with_facts
 from reports.timeline.density import density_of
 from reports.timeline.marks import (
     LONGEST_QUOTE,
@@ -71,7 +72,10 @@ def build_timeline(
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
     sections = [[_within(lane, begin, end) for lane in lanes] for lanes in (nodes, resources, cluster)]
-    nodes, resources, cluster = _bounded(sections, end - begin)
+    nodes, resources, cluster = (
+        [with_facts(incident, lane, only_outages=for_terminal) for lane in lanes]
+        for lanes in _bounded(sections, end - begin)
+    )
     letters = _letters([*(lane.name for lane in nodes), *names], resources)
     nodes, resources, quiet = fold_quiet(nodes, resources)
     errors = [] if for_terminal else [severity == "error" for severity in table_of(incident).severity]

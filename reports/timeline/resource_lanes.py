@@ -138,7 +138,7 @@ def _instances(name: str, stays: Sequence[Stay], data: LaneData, *, alone: bool)
     for node in nodes:
         bars = tuple(_bar(stay, data) for stay in stays if stay.node == node)
         marks = tuple(mark for mark in data.marks.get(name, ()) if ("node", node) in mark.words)
-        yield Lane(node, "instance", bars, marks)
+        yield Lane(node, "instance", bars, marks, instance_of=name)
 
 
 def _steps(stays: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
@@ -197,8 +197,7 @@ def _unions(bars: Iterable[Bar]) -> list[Bar]:
     found: list[Bar] = []
     for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
         if found and found[-1].node == bar.node and bar.begin <= found[-1].end:
-            since = min(filter(None, (found[-1].since, bar.since and min(bar.since, found[-1].begin))), default=None)
-            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end), since=since)
+            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end))
         else:
             found.append(bar)
     return sorted(found, key=attrgetter("begin"))
@@ -278,4 +277,4 @@ def _without(bar: Bar, doubt: Bar) -> Iterator[Bar]:
     if bar.begin < doubt.begin:
         yield bar._replace(end=doubt.begin)
     if bar.end > doubt.end:
-        yield bar._replace(begin=doubt.end, since=(bar.since or bar.begin) if bar.state == "down" else None)
+        yield bar._replace(begin=doubt.end)

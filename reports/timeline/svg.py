@@ -15,6 +15,8 @@ from markupsafe import Markup, escape
 
 from ha_report.incident.model import Evidence
 from ha_report.incident.tolerances import STANDBY_STOPS
+from ha_report.incident.wording.times import for_how_long, since
+from ha_report.times import instant
 from reports.formatting import clock_text
 from reports.report_data import Bar, Lane, Mark
 from reports.timeline.affected import with_members
@@ -119,13 +121,17 @@ class SvgWriter:
         self, subject: str, bar: Bar, taken: Sequence[tuple[float, int, int]], height: int, state: SentenceMacro
     ) -> str:
         layout, in_one_snapshot = self.layout, bar.begin == bar.end
-        length = "" if in_one_snapshot else self.printed(duration_text(bar.begin, bar.end))
         is_over = bar.end < layout.timeline.end
-        text, letter = self._texts(bar, length if is_over else "", state)
+        text, letter = self._texts(bar, state)
+        length = text if bar.state == "down" and bar.facts else self.printed(duration_text(bar.begin, bar.end))
         box, fitting = layout.box(bar, height), layout.text(bar, text, letter, taken)
         roomy = "roomy" if fitting.fits_phone else ""
         classes = filter(None, ("bar", bar.state, "dc" if bar.dc else "", self.colour(bar.node), roomy))
-        time = f"{span_text(bar.begin, bar.end, self.day)} ({length})" if length else clock_text(bar.begin, self.day)
+        time = (
+            clock_text(bar.begin, self.day)
+            if in_one_snapshot
+            else f"{span_text(bar.begin, bar.end, self.day)} ({length})"
+        )
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
         hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED else ""
         words = state("down-since" if bar.state == "down" and not is_over else bar.state, bar.dc, bar.node, bar.number)
@@ -140,12 +146,20 @@ class SvgWriter:
             f"{_bar_text(fitting, box, text, letter)}</g>\n"
         )
 
-    def _texts(self, bar: Bar, length: str, state: SentenceMacro) -> tuple[str, str]:
-        """Return the text in a bar, and a short one for where that does not fit; `length` is that of an outage that ended."""
+    def _outage_texts(self, bar: Bar, state: SentenceMacro) -> tuple[str, str]:
+        """Return the text in the bar of an outage, in the words of its fact, and a short one."""
+
+        def clock(time_us: int) -> str:
+            return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
+
+        outage, short = bar.outage, str(state("down-short", bar.dc, "", 0, brief=True)).strip()
+        time = outage and (since(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
+        return str(state("down", bar.dc, self.printed(time), 0, brief=True)).strip() if time else short, short
+
+    def _texts(self, bar: Bar, state: SentenceMacro) -> tuple[str, str]:
+        """Return the text in a bar, and a short one for where that does not fit."""
         if bar.state == "down":
-            since = clock_text((bar.since or bar.begin).replace(microsecond=0), self.day)
-            text = state("down" if length else "down-since", bar.dc, length or since, 0, brief=True)
-            return str(text).strip(), length or str(state("down-short", bar.dc, "", 0, brief=True)).strip()
+            return self._outage_texts(bar, state)
         if bar.state in WITH_NODE_LETTER:
             letter = self.layout.timeline.letters.get(bar.node or "", "")
         else:

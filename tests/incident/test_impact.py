@@ -34,6 +34,15 @@ def test_the_result_of_a_fencing_replaces_its_request(read):
     assert "fencing-requested-1" not in facts
 
 
+def test_a_node_that_came_back_before_a_move_is_told_before_it(read):
+    lost, back = (
+        line(second, "blue", "pacemaker-controld", f"notice: Node red state is now {state}")
+        for second, state in ((100, "lost"), (150, "member"))
+    )
+    parts = impact(read(start(0), lost, fenced(110, "red", by="blue"), back, start(170, "web", "blue")))
+    assert [part.facts[0] for part in parts][-2:] == ["absent-1", "moved-1"]
+
+
 def test_bans_from_two_nodes_are_one_sentence(read):
     lines = []
     for second, node in ((0, "red"), (60, "blue")):

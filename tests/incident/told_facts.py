@@ -17,12 +17,23 @@ def sentences_with_facts(report):
     yield from (("story", step.sentence, step.facts) for step in report.story)
     for lane in with_members(report.timeline.lanes) if report.timeline else ():
         yield from (("timeline", mark.kind, mark.facts) for mark in lane.marks if mark.kind not in NO_FACTS)
+        yield from ((f"bar of {lane.name}", bar.state, bar.facts) for bar in lane.bars if bar.state == "down")
+    yield from summary_of_postmortem(report)
     for heading, blocks in report.postmortem.sections:
         for block in blocks[:1] if heading not in ("Summary", "Cause") else ():
             rows = list(zip(block.rows, block.facts, strict=True))[block.kind == "table" :]
             yield from (
                 ("postmortem", row[-1], ids) for row, ids in rows if row[-1] not in (UNKNOWN_IMPACT, UNKNOWN_REPAIR)
             )
+
+
+def summary_of_postmortem(report):
+    """Yield the Summary, unless it names no fact and the Impact has no outage: then it only repeats the headline."""
+    sections = dict(report.postmortem.sections)
+    impact = (name for block in sections.get("Impact", ()) for ids in block.facts for name in ids)
+    summary = sections["Summary"][0]
+    if summary.facts[0] or any(name.startswith("down-") for name in impact):
+        yield "summary", summary.rows[0][0], summary.facts[0]
 
 
 def is_about_files(report, part):

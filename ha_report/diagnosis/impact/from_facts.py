@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.incident.configuration_lookups import serves, states_of
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
 from ha_report.incident.facts.listing import fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.model import Fact, Kind
@@ -43,7 +43,7 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
 
 
 def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
-    """Yield how often it happened, what followed, what ended, and what holds when the files end."""
+    """Yield how often it happened, what followed and ended in order of time, and what holds when the files end."""
     subjects = dict.fromkeys(fact.resource for fact in causes if fact.resource)
     effects = _latest(
         fact
@@ -52,15 +52,25 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     )
     clock = clock_of(incident)
     yield from (recurred(same, clock) for same in _repeated(causes))
-    yield from told(incident, _past(effects, {fact.id for fact in causes}), clock)
-    yield from filter(None, (ended(same, clock) for same in alike(_over(incident, effects), by_end=True)))
     present = _present(incident, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
     }
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
-    yield from (began(incident, same, clock) for same in alike(recoveries))
+    past = _past(effects, {fact.id for fact in causes})
+    yield from _in_order_of_time(incident, [*past, *recoveries], _over(incident, effects))
     yield from told(incident, (fact for fact in present if fact not in recoveries), clock)
+
+
+def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[Fact]) -> Iterator[Statement]:
+    """Yield that some facts began and that others ended, those without a time last."""
+    clock = clock_of(incident)
+    timed: list[tuple[int | None, Statement | None]] = [
+        *((told_time(same[0]).time_us, began(incident, same, clock)) for same in alike(begun)),
+        *((same[0].end.time_us, ended(same, clock)) for same in alike(over, by_end=True) if same[0].end),
+    ]
+    timed.sort(key=lambda each: each[0] or END_OF_TIME)
+    yield from (statement for _, statement in timed if statement)
 
 
 def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:

@@ -15,7 +15,7 @@ from ha_report.incident.story.selection import FactBoundary, boundaries
 from ha_report.incident.story.step import KINDS_OF_ENDS, Step, kind_of_begin
 from ha_report.incident.tolerances import ABOUT
 from ha_report.incident.wording.statements import alike, began, ended, recurred, told_time
-from ha_report.incident.wording.times import clock_of
+from ha_report.incident.wording.times import are_apart, clock_of
 
 _USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 _MOST_RESTARTS = 3  # in a row that are told one by one
@@ -45,9 +45,10 @@ def _restarts(incident: Incident, facts: Sequence[Fact]) -> Iterator[Step]:
 def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[Step]:
     """Yield the steps for the begins or ends of some facts.  The time stands beside them, so they word only a vague one."""
     for same in alike(facts, by_end=is_end):
-        first, time = same[0], FactBoundary(same[0], is_end).time
-        is_exact = time.width_us is not None and time.width_us <= ABOUT and first.occurrences == 1
-        clock = None if is_exact else clock_of(incident)
+        times = [FactBoundary(fact, is_end).time for fact in same]
+        first, time = same[0], times[0]
+        is_exact = all(each.width_us is not None and each.width_us <= ABOUT for each in times) and not are_apart(times)
+        clock = None if is_exact and first.occurrences == 1 else clock_of(incident)
         if not is_end:
             statement = began(incident, [_as_it_began(fact) for fact in same], clock)
             yield Step(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))

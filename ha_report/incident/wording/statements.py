@@ -14,7 +14,7 @@ from ha_report.incident.phrases import some
 from ha_report.incident.tolerances import ABOUT
 from ha_report.incident.wording import of_nodes, of_resources
 from ha_report.incident.wording.slots import Slots, Wording
-from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since, when
+from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since_all, when, when_all
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
@@ -232,9 +232,8 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> S
     slots = Slots(first, some(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots
-    time = around_all(times)
-    last = when(around_all([fact.end or Bounds() for fact in facts]), clock) if first.occurrences > 1 else ""
-    return slots._replace(when=when(time, clock), since=since(time, clock) if first.lasts else "", last=last)
+    last = when_all([fact.end or Bounds() for fact in facts], clock) if first.occurrences > 1 else ""
+    return slots._replace(when=when_all(times, clock), since=since_all(times, clock) if first.lasts else "", last=last)
 
 
 def stating(text: Phrase, facts: Sequence[Fact]) -> Statement:

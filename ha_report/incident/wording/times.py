@@ -24,7 +24,7 @@ def clock_of(incident: Incident) -> Clock:
     return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
 
 
-def when(time: Bounds, clock: Clock) -> str:
+def when(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
     """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
     earliest_us, latest_us = time
     if latest_us is None:
@@ -33,25 +33,41 @@ def when(time: Bounds, clock: Clock) -> str:
         return Phrase("at or before {time}", time=clock(latest_us))
     if latest_us - earliest_us <= CLOCKS:
         return Phrase("at {clock}", clock=clock(latest_us))
-    if latest_us - earliest_us <= ABOUT:
+    if may_round and latest_us - earliest_us <= ABOUT:
         return Phrase("at about {time}", time=clock(latest_us))
     return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
 
 
-def since(time: Bounds, clock: Clock) -> str:
+def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
     """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if no line shows a begin."""
     earliest_us, latest_us = time
     if earliest_us is None or latest_us is None:
         return ""
     if latest_us - earliest_us <= CLOCKS:
         return Phrase("since {time}", time=clock(latest_us))
-    if latest_us - earliest_us <= ABOUT:
+    if may_round and latest_us - earliest_us <= ABOUT:
         return Phrase("since about {time}", time=clock(latest_us))
     if earliest_us and latest_us - earliest_us > WIDEST_RANGE:
         return Phrase(
             "since some time between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us)
         )
     return Phrase("since {time} or earlier", time=clock(latest_us))
+
+
+def are_apart(times: list[Bounds]) -> bool:
+    """Say whether several times differ by more than clocks do, so that none of them can stand for all."""
+    known = [time.latest_us for time in times if time.latest_us is not None]
+    return len(known) > 1 and max(known) - min(known) > CLOCKS
+
+
+def when_all(times: list[Bounds], clock: Clock) -> str:
+    """Return the words of `when` that hold for each of several times."""
+    return when(around_all(times), clock, may_round=not are_apart(times))
+
+
+def since_all(times: list[Bounds], clock: Clock) -> str:
+    """Return the words of `since` that hold for each of several times."""
+    return since(around_all(times), clock, may_round=not are_apart(times))
 
 
 @lru_cache(maxsize=1024)  # an outage is told by itself and with the start that ended it

@@ -219,7 +219,12 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         ),
         node=standby[0],
     )
-    yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside)))
+    stated = (*_lasting_ids(incident, Kind.STANDBY, standby), *_lasting_ids(incident, Kind.ABSENT, away))
+    yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside), stated=stated))
+
+
+def _lasting_ids(incident: Incident, kind: Kind, nodes: Sequence[str]) -> list[str]:
+    return [fact.id for fact in facts_of(incident, kind) if fact.lasts and fact.node in nodes]
 
 
 def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:

@@ -94,7 +94,7 @@ def _not_formed(incident: Incident) -> Finding:
             "Pacemaker is running on the node that reported this status, but the node has not joined a cluster."
         ),
         evidence=_shown_offline(incident, nodes[0]),
-        claim=Claim(nodes=tuple(nodes)),
+        claim=Claim(nodes=tuple(nodes), stated=ids_of(*(lasting_absence(incident, node) for node in nodes))),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
     )
 
@@ -116,6 +116,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         claim=Claim(
             depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE,
             facts=ids_of(lasting_absence(incident, name)) if stopped or lost else (),
+            stated=ids_of(lasting_absence(incident, name)),
         ),
         node=name,
         time=utc(stopped[0].time_us if stopped else shown[-1].time_us if shown and not lost else None),

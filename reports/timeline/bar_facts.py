@@ -1,0 +1,71 @@
+"""Gives the bars of the timeline the facts that they draw."""
+
+from collections.abc import Sequence
+
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.incident.facts.interruptions import interruptions
+from ha_report.incident.facts.listing import facts_of, of_node, of_resource
+from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.incident import Incident
+from ha_report.times import microseconds
+from reports.report_data import Bar, Lane
+
+_KINDS_BY_STATE: dict[str, tuple[Kind, ...]] = {
+    **dict.fromkeys(("down", "unsure", "disabled", "removed"), (Kind.DOWN, Kind.UNSEEN)),
+    **dict.fromkeys(("started", "unpromoted", "part", "apart", "clone"), (Kind.RAN,)),
+    **dict.fromkeys(("promoted", "promoted-twice"), (Kind.PROMOTED,)),
+    **dict.fromkeys(("lost", "fenced", "cut-off", "shutdown", "booted", "offline", "unclean"), (Kind.ABSENT,)),
+    "twice": (Kind.RAN_TWICE,),
+    "online": (Kind.MEMBER,),
+    "standby": (Kind.STANDBY,),
+    "maintenance": (Kind.MAINTENANCE,),
+    "parted": (Kind.SPLIT,),
+}
+
+
+def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
+    """Return a lane whose bars name their facts.  Bars of doubts, of gaps in logs and of merged changes have none."""
+    states = {bar.state for bar in lane.bars}.intersection(["down"] if only_outages else _KINDS_BY_STATE)
+    indexes = {state: TimeIndex(_of_lane(incident, lane, _KINDS_BY_STATE[state]), _drawn_span) for state in states}
+    return lane._replace(
+        bars=tuple(_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars),
+        members=tuple(with_facts(incident, member, only_outages=only_outages) for member in lane.members),
+    )
+
+
+def _of_lane(incident: Incident, lane: Lane, kinds: tuple[Kind, ...]) -> list[Fact]:
+    if lane.kind == "partitions":
+        return facts_of(incident, *kinds)
+    if lane.kind == "node":
+        return of_node(incident, lane.name, *kinds)
+    names = dict.fromkeys(each.instance_of or each.name for each in lane.members or [lane])
+    return [fact for name in names for fact in of_resource(incident, name, *kinds)]
+
+
+def _drawn_span(fact: Fact) -> tuple[int, int]:
+    """Return the widest time of a fact; one without an earliest begin must not reach back to all earlier bars."""
+    if fact.kind is Kind.DOWN and fact.lasts:  # no run is known before one without a begin
+        return fact.span
+    begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
+    return begin_us, (fact.end and fact.end.time_us) or END_OF_TIME
+
+
+def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
+    begin_us, end_us = microseconds(bar.begin), microseconds(bar.end)
+    near = index.touching(begin_us + 1, end_us - 1) or index.touching(begin_us, end_us)
+    own = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
+    facts = [fact for fact in own if (fact.time_us or 0) < end_us] or own
+    if bar.state == "down" and all(fact.kind is Kind.UNSEEN for fact in facts):
+        facts = own  # only a later status may confirm the outage
+    bar = bar._replace(facts=tuple(fact.id for fact in facts))
+    return _with_outage(bar, facts) if bar.state == "down" and facts else bar
+
+
+def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
+    """Return a bar with the outage that its label tells; it has none unless the facts make exactly one."""
+    down = [fact for fact in facts if fact.kind is Kind.DOWN]
+    if not down:
+        return bar._replace(state="unsure")
+    first, *others = interruptions(down)
+    is_one = not others and len({fact.resource for fact in down}) == len(down)
+    return bar._replace(outage=first.whole) if is_one else bar
