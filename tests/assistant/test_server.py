@@ -160,7 +160,7 @@ def test_why_and_audit_say_what_the_commands_say(ask, place, tool, arguments, wo
 
 
 def test_the_brief_report_is_that_of_show(ask, place):
-    expected = printed("show", "--brief", place / "shelf/nic").splitlines()
+    expected = printed("show", "--brief", place / "shelf/nic").replace(REPEATED, "******").splitlines()
     assert ask.rows("report", bundle="nic", brief=True)[:8] == expected[:8]
 
 

@@ -196,11 +196,11 @@ def test_logs_that_miss_a_failure_are_not_called_truncated(tmp_path, time, words
     )
     log = f"2026-03-03T{time}+00:00 alpha pacemaker-controld[905]: notice: State transition S_IDLE -> S_POLICY_ENGINE\n"
     write(tmp_path, {"alpha/crm_mon.txt": STATUS + failure, "alpha/messages": log})
-    assert f"They {words}, so the lines" in shown(tmp_path)[1]
+    assert f"They {words}, so the lines" in shown("--all", tmp_path)[1]
 
 
 def test_a_preference_is_not_said_to_keep_a_resource_from_starting(tmp_path):
     write(tmp_path, {"cib.xml": CIB})
-    text = shown(tmp_path)[1]
+    text = shown("--all", tmp_path)[1]
     assert "Until someone removes cli-prefer-web, web moves back there" in text
     assert "is not started" not in text
