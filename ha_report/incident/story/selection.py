@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
-from ha_report.incident.facts.listing import facts_of, following
+from ha_report.incident.facts.listing import fact_with_id, facts_of, following
 from ha_report.incident.facts.model import Fact, Kind
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.bounds import Bounds
@@ -53,10 +53,10 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
     failures = {
         (fact.time_us, source.file): source.line for fact in facts_of(incident, Kind.FAILED) for source in fact.sources
     }
-    return sorted(found, key=lambda each: _place(each, failures))
+    return sorted(found, key=lambda each: _place(incident, each, failures))
 
 
-def _place(boundary: FactBoundary, failures: dict[tuple[int | None, str], int]) -> tuple[int, int]:
+def _place(incident: Incident, boundary: FactBoundary, failures: dict[tuple[int | None, str], int]) -> tuple[int, int]:
     """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
     fact, time_us = boundary.fact, boundary.time.time_us
     turn = _ORDER.index(fact.kind)
@@ -65,6 +65,8 @@ def _place(boundary: FactBoundary, failures: dict[tuple[int | None, str], int]) 
         turn = _ORDER.index(Kind.FAILED) - 1
     elif boundary.is_end and fact.kind in (Kind.RAN, Kind.PROMOTED) and fact.time_us != time_us:
         turn = _ORDER.index(Kind.DOWN)
+    elif fact.kind is Kind.BANNED and fact.follows and time_us is not None:
+        time_us = max(time_us, fact_with_id(incident, fact.follows).time_us or 0)
     return END_OF_TIME if time_us is None else time_us, turn
 
 
