@@ -6,6 +6,7 @@ Each event, failure and finding is on a line of its own, so that line tools can 
 from __future__ import annotations
 
 import json
+from functools import lru_cache
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
@@ -134,7 +135,12 @@ def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
 
 def bounds_entry(time: Bounds) -> dict[str, str | None]:
     """Return the times between which something happened."""
-    return {"earliest": iso(utc(time.earliest_us)), "latest": iso(utc(time.latest_us))}
+    return {"earliest": _iso_bound(time.earliest_us), "latest": _iso_bound(time.latest_us)}
+
+
+@lru_cache(maxsize=4096)  # the bounds of a time are mostly equal, and one fact begins where another ends
+def _iso_bound(time_us: int | None) -> str | None:
+    return iso(utc(time_us))
 
 
 def state_entry(state: ServiceState) -> dict[str, Any]:

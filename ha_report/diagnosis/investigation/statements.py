@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
-from itertools import groupby
+from itertools import compress, groupby
+from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.error_classes import class_row
@@ -22,6 +23,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     Level,
     Weight,
+    are_telling,
     bare_message,
     clause_of,
     is_complaint,
@@ -29,7 +31,6 @@ from ha_report.incident.lines.message_form import (
     is_mentioned,
     level_of,
     shape_of,
-    tells_nothing,
     weight_of,
 )
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
@@ -162,17 +163,24 @@ def system_statements(incident: Incident, node: str | None, period: Period, name
 
     Of other programs, lines that tell nothing are left out: they are most of a busy log.
     """
-    found, naming = [], re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
-    lines, hosts = lines_between(incident, node, *period), hosts_near(incident, node, period)
-    for time_us, line in lines:
-        if tells_nothing(line.text) and not (names and naming.search(line.text.lower())):
-            continue
+    found, hosts = [], hosts_near(incident, node, period)
+    for time_us, line in _worth_parsing(lines_between(incident, node, *period), names):
         fields = incident.fields_of(line.text)
         if fields.program is None or fields.resource or fields.node not in hosts:
             continue
         if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
             found.append((_statement(line, fields.message, origin, fields.program, time_us), fields.message))
     return _whole(found)
+
+
+def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
+    """Return the lines that tell something or have one of the names; they are many, so they are sifted as a column."""
+    texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
+    if not names:
+        return compress(lines, are_telling(texts))
+    naming = re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
+    mentions = map(naming.search, map(str.lower, texts))
+    return compress(lines, map(any, zip(are_telling(texts), mentions, strict=True)))
 
 
 def _whole(lines: Iterable[tuple[Statement, str]]) -> list[Statement]:

@@ -135,16 +135,17 @@ def reports_success(words: str) -> bool:
     return _WELL.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
 
 
-def tells_nothing(line: str) -> bool:
-    """Say whether a whole line reports neither a success nor a trouble, by its level or else its words."""
-    return _tells_nothing(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789"))
+def are_telling(lines: list[str]) -> list[bool]:
+    """Say of each whole line whether it reports a success or a trouble, by its level or else its words."""
+    return [_is_telling(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789")) for line in lines]
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
-def _tells_nothing(shape: bytes) -> bool:
+def _is_telling(shape: bytes) -> bool:
     text = shape.decode()
     level = level_of(text)
-    return (level is Level.LOW or (level is Level.NONE and not is_complaint(text))) and not _WELL.search(text)
+    is_trouble = is_complaint(text) if level is Level.NONE else level is not Level.LOW
+    return is_trouble or _WELL.search(text) is not None
 
 
 def is_general(words: str) -> bool:
