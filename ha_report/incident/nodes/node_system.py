@@ -21,6 +21,7 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
     paths = (row for row in joined.paths if row.changed_us is not None or not row.exists or row.path not in exact)
     return joined._replace(
         paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in paths),
+        accounts=tuple({row.name: row for row in joined.accounts}.values()),
         packages=tuple({row.name: row for row in joined.packages}.values()),
         package_changes=tuple(_changes_once(joined.package_changes)),
         sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
