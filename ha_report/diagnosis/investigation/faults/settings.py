@@ -266,7 +266,7 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
         line
         for line in lines
         if any(
-            word != line.path and _is_complained_of(message, word)
+            word != line.path and _is_complained_of(message, word) and not _only_includes(line, word, message)
             for message in inquiry.messages
             for word in _WORD.findall(line.text)
         )
@@ -283,6 +283,12 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
     )
     parts = tuple(part for line in named for part in where_set(inquiry, line))
     return Fault(Bearing.NAMED, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+
+
+def _only_includes(line: ConfigLine, folder: str, message: Message) -> bool:
+    """Say whether a line has a pattern for the files of a folder, while a message is about just one of them."""
+    pattern = f"{folder}/*"
+    return pattern in line.text and pattern not in message.words and f"{folder}/" in message.words
 
 
 def _is_complained_of(message: Message, word: str) -> bool:
