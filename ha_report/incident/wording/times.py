@@ -4,6 +4,7 @@ import math
 from collections.abc import Callable
 from functools import lru_cache
 
+from ha_report.incident.event_lookups import cluster_events
 from ha_report.incident.history.bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.tolerances import ABOUT, CLOCKS, WIDEST_RANGE
@@ -19,8 +20,11 @@ _CLOSE = 1.25  # a length is "about" its middle if the most is within this facto
 
 @per_incident
 def clock_of(incident: Incident) -> Clock:
-    """Return the clock that adds the date, unless all files are of the day of that time."""
-    days = {instant(time_us).astimezone(incident.zone).date() for time_us in incident.window_us if time_us}
+    """Return the clock that adds the date, unless the first line of the cluster and the end of the files are of that day."""
+    first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
+    begin_us, end_us = incident.window_us
+    times_us = first_us and begin_us and max(first_us, begin_us), end_us  # a status can list older events
+    days = {instant(time_us).astimezone(incident.zone).date() for time_us in times_us if time_us}
     return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
 
 
