@@ -114,7 +114,7 @@ def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Stateme
         return stating(Phrase("Service was interrupted {length}", length=_total_length(incident, wholes)), outages)
     if length := _total_length(incident, wholes[-1:]):
         return stating(Phrase("The outage has lasted {length} and is not over", length=length), outages)
-    return stating(Phrase("The outage is not over, and the records do not show when it began"), outages)
+    return stating(Phrase("The outage is not over"), outages)
 
 
 def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:

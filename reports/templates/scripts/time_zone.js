@@ -99,7 +99,8 @@
     others.labels.forEach(({ element, text }) => (element.ariaLabel = renamed(text)));
     const [day, ...more] = daysIn(zone);
     events?.setAttribute("data-day", more.length > 0 ? "several" : day); // its rows have the date only where it differs
-    document.dispatchEvent(new CustomEvent("ha-report:zone")); // also changes texts that the timeline draws
+    const detail = { convert: (text) => converted(text, zone) };
+    document.dispatchEvent(new CustomEvent("ha-report:zone", { detail })); // also changes texts that the timeline draws
     haReport.timeline?.draw();
   };
 

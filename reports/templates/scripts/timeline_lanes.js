@@ -41,9 +41,9 @@
     marks: all(".mark", track).map(markOf),
   }));
   // A text that says since when has the time in the zone of the page.
-  document.addEventListener("ha-report:zone", () => {
+  document.addEventListener("ha-report:zone", ({ detail }) => {
     for (const bar of tracks.flatMap(({ bars }) => bars)) {
-      bar.text = bar.text.replace(/\d\d:\d\d:\d\d/, () => haReport.local(timeline.begin + bar.a).slice(11, 19));
+      bar.text = detail.convert(bar.group.dataset.text ?? "");
     }
   });
 
