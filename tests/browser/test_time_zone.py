@@ -97,7 +97,7 @@ def test_the_address_keeps_the_zone(in_new_york, tokyo):
 
 def test_links_on_the_page_and_a_reload_keep_the_zone_and_the_search(in_new_york, tokyo):
     opened(in_new_york, f"{tokyo}#zone=utc&q=r_ip")
-    for link in ("#story .time-link", "#story .place", "header nav a"):
+    for link in ("#story .time-link", "#story .error .place", "header nav a"):
         in_new_york.execute_script("document.querySelector(arguments[0]).click()", link)
         settled(in_new_york)
         in_new_york.refresh()
