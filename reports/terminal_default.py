@@ -6,7 +6,7 @@ Where that is too long, the least important parts are left to `--all`.  No sente
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.excerpts import key_steps
 from reports.finding_parts import parts_below_state, short_title
@@ -160,8 +160,11 @@ def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Term
 
 
 def _notes(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield what could not be read."""
+    """Yield which logs are missing, and what could not be read."""
     notes = unread(report)
+    if report.verdict.finding:
+        gaps = (found for found in report.other_findings if found.claim.topic is Topic.MISSING_DATA)
+        notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]
     for text in notes[:MOST_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MOST_NOTES) > 0:

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.incident.finding import Aspect, Claim, Part
+from ha_report.incident.finding import Aspect, Claim, Part, Topic
 from ha_report.incident.model import Evidence, InputFile
 from reports import terminal_default
 from reports.build_report import build_without_timeline
@@ -69,3 +69,8 @@ def test_what_was_not_read_is_named_unless_nothing_is_lost():
     inputs = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
     text = shown(made=incident(inputs=inputs))
     assert [line for line in text.splitlines() if line.startswith("!")] == ["! core: skipped, binary"]
+
+
+def test_a_missing_log_is_named_below_the_finding():
+    gap = NO_ROUTE._replace(title="node02 has no log", severity="notice", claim=Claim(Topic.MISSING_DATA))
+    assert "! node02 has no log" in shown(FINDING, gap)
