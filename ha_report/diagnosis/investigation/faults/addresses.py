@@ -133,7 +133,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
     if owner is None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
-        fix = (Phrase("Correct the address in the configuration of {resource}, or give it to {node}.", **words),)
+        fix = (Phrase("Correct the address in the configuration of {resource} on {node}.", **words),)
         line = next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None)
         parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
         return Fault(Bearing.PROVED, str(ip), title, parts, fix)
