@@ -67,9 +67,9 @@ def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
         yield from _of_waiting(incident, outage)
     if outage.how != Cause.FAILURE.value:
         return
-    for other in _begun_within(incident, outage.span[0], outage.span[1]):
-        if other.follows is None and other.how in _BY_SCHEDULER and _is_dependent(incident, other, outage):
-            yield other
+    needed = outage.resource if ties(incident) else None
+    if dependents := _dependent_outages(incident).get(needed):
+        yield from dependents.touching(*outage.span)
 
 
 def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
@@ -78,11 +78,22 @@ def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
         yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
 
 
-def _is_dependent(incident: Incident, outage: Fact, needed: Fact) -> bool:
-    """Say whether constraints tie one resource to the other; without any, the scheduler's reason for the stop decides."""
-    if not ties(incident):
-        return outage.how == Cause.DEPENDENCY.value
-    return needed.resource in _needed_by(incident, outage.resource or "")
+@per_incident
+def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
+    """Return the outages that the scheduler began, by each resource that theirs needs.
+
+    Without any constraints, None has those for which the scheduler gave a dependency as its reason.
+    """
+    found: dict[str | None, list[Fact]] = {}
+    for outage in facts_of(incident, *OUTAGES):
+        if outage.follows is not None or outage.how not in _BY_SCHEDULER:
+            continue
+        if ties(incident):
+            for needed in _needed_by(incident, outage.resource or ""):
+                found.setdefault(needed, []).append(outage)
+        elif outage.how == Cause.DEPENDENCY.value:
+            found.setdefault(None, []).append(outage)
+    return {needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact))) for needed, facts in found.items()}
 
 
 def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
