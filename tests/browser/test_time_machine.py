@@ -29,7 +29,7 @@ def test_a_link_to_a_moment_shows_the_cluster_and_the_story_of_then(browser, pag
     [node, _] = texts(browser, ".cluster .node")
     assert "nothing runs here" in node
     assert "runs nowhere: r_ip" in found(browser, "#timeline .moment").text
-    assert "start of r_ip failed" in "".join(texts(browser, "#story li:not(.later)"))
+    assert "r_ip failed to start" in "".join(texts(browser, "#story li:not(.later)"))
     assert ["r_ip started on node01" in text for text in texts(browser, "#story li.later")] == [True]
 
 

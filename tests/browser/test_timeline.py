@@ -116,11 +116,11 @@ def test_a_selected_time_filters_the_story(browser, timelines):
     steps = "return [...document.querySelectorAll('#story li')].filter((it) => it.checkVisibility()).map((it) => it.textContent)"
     every = browser.execute_script(steps)
     zero, failure = BEGIN.timestamp() * 1000, 35_600
-    span = {"from": zero + 30_000, "to": zero + failure}
+    span = {"from": zero + 35_000, "to": zero + failure}
     browser.execute_script("document.dispatchEvent(new CustomEvent('ha-report:span', {detail: arguments[0]}))", span)
-    [shown] = browser.execute_script(steps)
-    assert "start of r_ip failed" in shown
-    assert found(browser, "#story-head .soft").text == f"1 of {len(every)}"
+    failed, banned = browser.execute_script(steps)
+    assert ("r_ip failed to start" in failed, "r_ip was banned" in banned) == (True, True)
+    assert found(browser, "#story-head .soft").text == f"2 of {len(every)}"
     found(browser, ".selection button").click()
     assert browser.execute_script(steps) == every
     assert found(browser, "#story-head .soft").text == f"{len(every)} steps"

@@ -17,7 +17,7 @@ def test_a_click_on_a_mark_shows_its_line_and_where_it_stands(browser, timelines
     [mark] = marks(browser, ".failed")
     ActionChains(browser).move_to_element(mark).click().perform()
     panel = found(browser, "#timeline .mark-details")
-    assert "r_ip: start failed on node02: error (rc 1) ([findif] failed)" in panel.text
+    assert "r_ip failed to start on node02: error (rc 1) ([findif] failed)" in panel.text
     assert "node02/pacemaker.log:365" in panel.text
     assert "Result of start operation for r_ip on node02: error ([findif] failed)" in panel.text
     found(browser, "#timeline .close").click()

@@ -367,9 +367,16 @@ def large_cluster():
 
 
 def long_story(rounds=40):
-    """Return an incident in which a resource was stopped and started again and again."""
+    """Return an incident in which a resource moved back and forth."""
     events = [
-        result(60 * number + second, "node01", operation, 0, 10 * number + second + 1, call=2 * number + second)
+        result(
+            60 * number + second,
+            f"node0{1 + number % 2}",
+            operation,
+            0,
+            10 * number + second + 1,
+            call=2 * number + second,
+        )
         for number in range(rounds)
         for second, operation in ((0, "start"), (1, "stop"))
     ]
