@@ -66,6 +66,8 @@ def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
     down = [fact for fact in facts if fact.kind is Kind.DOWN]
     if not down:
         return bar._replace(state="unsure")
+    if len(down) == 1:
+        return bar._replace(outage=down[0])
     first, *others = interruptions(down)
     is_one = not others and len({fact.resource for fact in down}) == len(down)
     return bar._replace(outage=first.whole) if is_one else bar

@@ -27,6 +27,8 @@ def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
 
 
 def _whole(outages: Sequence[Fact]) -> Fact:
+    if len(outages) == 1:
+        return outages[0]
     first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))
     earliest_us = min(outage.span[0] for outage in outages) or None
     return first._replace(begin=Bounds(earliest_us, first.begin.latest_us), end=last.end)

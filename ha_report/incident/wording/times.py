@@ -60,6 +60,8 @@ def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
 
 def are_apart(times: list[Bounds]) -> bool:
     """Say whether several times differ by more than clocks do, so that none of them can stand for all."""
+    if len(times) == 1:
+        return False
     known = [time.latest_us for time in times if time.latest_us is not None]
     return len(known) > 1 and max(known) - min(known) > CLOCKS
 
