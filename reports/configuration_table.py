@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.configuration_lookups import configurations, properties_of
 from ha_report.incident.incident import Incident
 from reports.formatting import operation_text
 from reports.report_data import Setting
@@ -15,7 +15,9 @@ def settings_of(incident: Incident) -> tuple[Setting, ...]:
     for configuration in configurations(incident):
         for setting in settings_in(configuration):
             latest.setdefault((setting.kind, setting.subject, setting.name), setting)
-    return tuple(sorted(latest.values(), key=place_in_table))
+    properties = properties_of(incident)  # an earlier file may have one that was deleted since
+    current = (each for each in latest.values() if each.kind != "property" or each.name in properties)
+    return tuple(sorted(current, key=place_in_table))
 
 
 def settings_in(configuration: Configuration) -> Iterator[Setting]:

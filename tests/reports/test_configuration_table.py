@@ -60,3 +60,11 @@ def test_the_latest_file_counts():
         for line, value in enumerate(("stop", "ignore"), 1)
     )
     assert [(setting.value, setting.source.line) for setting in settings(before, after)] == [("ignore", 2)]
+
+
+def test_a_property_that_only_an_earlier_cib_has_is_left_out():
+    earlier, latest = (
+        Configuration("cib", properties={name: "true"}, property_sources={name: at(1)})
+        for name in ("maintenance-mode", "stonith-enabled")
+    )
+    assert [setting.name for setting in settings(earlier, latest)] == ["stonith-enabled"]
