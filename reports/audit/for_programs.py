@@ -8,7 +8,7 @@ from typing import Any
 from ha_report.incident.audit_result import Audit, Fate, Precondition, Problem, Scenario
 from ha_report.incident.check_result import Level
 from reports.audit import words
-from reports.monitoring import STATUS_HELP, Gauge, Status, exposition, plugin_line
+from reports.monitoring import AUDIT_STATUS_HELP, Gauge, Status, exposition, plugin_line
 
 SCHEMA = "ha-report-audit/1"
 _OF_MARGINS = ("subject", "operation", "times", "longest_s", "limit_s")
@@ -117,7 +117,7 @@ def prometheus(audit: Audit) -> str:
     counts = Counter((problem.rule, problem.level.value) for problem in audit.problems)
     by_check = [({"check": check, "level": level}, count) for (check, level), count in counts.items()]
     gauges = [
-        Gauge("audit_status", f"Whether the next failover will work: {STATUS_HELP}", [({}, status_of(audit).value)]),
+        Gauge("audit_status", AUDIT_STATUS_HELP, [({}, status_of(audit).value)]),
         Gauge("audit_problems", "The number of problems that are not accepted.", by_level),
         Gauge("audit_check_problems", "The same for each check that found one.", by_check),
         Gauge("audit_accepted_problems", "The number of accepted problems.", [({}, len(audit.accepted))]),
