@@ -19,8 +19,8 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
 from ha_report.incident.incident import Incident  # noqa: E402 -- a script of the checkout, which the line above makes importable
-from ha_report.incident.model import Event  # noqa: E402 -- as above
-from reports.build_report import build_report  # noqa: E402 -- as above
+from ha_report.incident.model.core import Event  # noqa: E402 -- as above
+from reports.content.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above
 from tests.reports.incidents import START, crowded, event, incident  # noqa: E402 -- as above

@@ -19,12 +19,12 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from ha_report.audit.parts import Parts
-from ha_report.audit.play import is_tie
-from ha_report.audit.stage import Stage, instances_of
-from ha_report.incident.model import base_name
+from ha_report.audit.resource_components import ResourceComponents
+from ha_report.audit.simulate_failure import is_tie
+from ha_report.audit.simulated_cluster import Stage, instances_of
+from ha_report.incident.model.core import base_name
 from ha_report.placement import what_if
-from ha_report.placement.model import Kind
+from ha_report.placement.model import ResourceKind
 from parsers.configuration import cib_tree
 
 # An older crm_simulate refuses the schemas and feature sets of later versions, and ignores the names that options have in 3.0.2.
@@ -82,7 +82,7 @@ def cached(folder, path, node):
 
 def differences(stage, node, expected):
     """Return the services on which the two differ: whether the audit says that it is not sure, and what only each has."""
-    parts = Parts(stage)
+    parts = ResourceComponents(stage)
     after = parts.decide(parts.whole(), what_if.without_node(stage.root, node))
     found = {}
     for top in after.moment.resources:
@@ -92,7 +92,7 @@ def differences(stage, node, expected):
             theirs = Counter(tuple(row) for row in expected if row[0] in names)
             if ours != theirs:
                 is_named = top.id in stage.unsettled or any(
-                    is_tie(after, i) for i in instances_of(after, top)[:1] if top.kind < Kind.CLONE
+                    is_tie(after, i) for i in instances_of(after, top)[:1] if top.kind < ResourceKind.CLONE
                 )
                 found[top.id] = is_named, [*(ours - theirs)], [*(theirs - ours)]
     return found

@@ -18,18 +18,18 @@ from typing import NamedTuple, TypeVar
 
 from collectors.node import collected_items, need_questions, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
-from collectors.node.program import Window, for_paths, program
+from collectors.node.program import CollectionScope, for_paths, program
 from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
-from ha_report.files import bundle
-from ha_report.files.bundle import NodeRecord
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import NodeRecord
 
 AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
 _Asked = TypeVar("_Asked")
 
 
-class Progress(NamedTuple):
+class NodeProgress(NamedTuple):
     """How far a node is."""
 
     node: str
@@ -51,12 +51,12 @@ class _FollowUp(NamedTuple):
 class Gathering:
     """One run of `collect`: its settings, and the open sessions."""
 
-    window: Window
+    window: CollectionScope
     access: ssh.Access
     redactor: Redactor | None
-    tell: Callable[[Progress], None]
+    tell: Callable[[NodeProgress], None]
     here: str | None = None  # the node that is this machine, which needs no ssh
-    limits: stream.Limits = stream.LIMITS
+    limits: stream.StreamLimits = stream.LIMITS
     stopped: bool = False
     status_came: datetime | None = None  # from the last node; an open window ends there
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
@@ -114,7 +114,7 @@ class Gathering:
         """Collect from one node, and note the result in its record."""
         record = receiver.record
         begin = time.monotonic()
-        self.tell(Progress(record.name, "", 0, 0.0))
+        self.tell(NodeProgress(record.name, "", 0, 0.0))
         if not self.stopped:
             items = only if only is None or not self.redactor else {*only, TELLS_SECRETS}
             self.ask(receiver, program(self.window, items, self.key), begin)
@@ -122,14 +122,16 @@ class Gathering:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
         self.close(receiver, only, settled=False)
-        self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
+        self.tell(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
     def ask(self, receiver: NodeReceiver, text: str, begin: float, *, tells_items: bool = True) -> None:
         """Run the program `text` on a node, receive what it sends, and note in its record how that ended."""
         record = receiver.record
 
         def tell(item: str = "", waits_for: str = "") -> None:
-            self.tell(Progress(record.name, item, talk.received_bytes, time.monotonic() - begin, waits_for=waits_for))
+            self.tell(
+                NodeProgress(record.name, item, talk.received_bytes, time.monotonic() - begin, waits_for=waits_for)
+            )
 
         def receive(arrival: stream.Arrival) -> None:
             receiver.receive(arrival)
@@ -146,7 +148,7 @@ class Gathering:
         record.problem = "stopped by Ctrl-C" if self.stopped and problem else problem
         record.received_bytes = talk.received_bytes
         if talk.greeting:
-            record.state = bundle.PARTIAL if problem else bundle.COMPLETE
+            record.state = bundle_format.PARTIAL if problem else bundle_format.COMPLETE
             record.clock_offset_s = round(talk.greeting.clock_offset_s, 3)
             record.user_id = talk.greeting.user_id
 
@@ -172,16 +174,19 @@ class Gathering:
                 came = again.files.get(name)
                 receiver.files[name].plain.fill(came.plain.take() if came else iter([failure]))
         record.received_bytes += again.record.received_bytes
-        self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
+        self.tell(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
     def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, settled: bool) -> None:
         """Write the records of a node's items; sizes and hashes are known once the files are written (`settled`)."""
         record = receiver.record
-        if record.state != bundle.UNREACHABLE:
+        if record.state != bundle_format.UNREACHABLE:
             record.items = receiver.records(_expected(self.window, only), settled=settled)
             record.left_out = receiver.left_out()
-        if record.state == bundle.COMPLETE and any(item.problem == LOST for item in record.items):
-            record.state, record.problem = bundle.PARTIAL, "the connection closed before the transfer was complete"
+        if record.state == bundle_format.COMPLETE and any(item.problem == LOST for item in record.items):
+            record.state, record.problem = (
+                bundle_format.PARTIAL,
+                "the connection closed before the transfer was complete",
+            )
 
 
 def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeReceiver, _FollowUp]]:
@@ -203,11 +208,11 @@ def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeRec
 def _sound_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
     """Return the blocks of a node's file; none if the node has trouble, and is not to be asked again."""
     file, status = receiver.files.get(name), receiver.status.get(name, ("",))[0]
-    is_sound = receiver.record.state == bundle.COMPLETE and status == "0"
+    is_sound = receiver.record.state == bundle_format.COMPLETE and status == "0"
     return file.plain.look() if file and is_sound else ()
 
 
-def _expected(window: Window, only: Collection[str] | None) -> dict[str, str]:
+def _expected(window: CollectionScope, only: Collection[str] | None) -> dict[str, str]:
     """Return what a node should send: name -> command."""
     names = {name: item.command for name, item in collected_items.ITEMS.items() if not (window.quick and item.slow)}
     names["logs"] = "the logs of the node"

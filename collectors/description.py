@@ -4,7 +4,7 @@ import getpass
 import os
 
 from collectors.node.machine_items import SERVICE_CONFIG
-from ha_report.files.bundle import Manifest
+from ha_report.files.bundle_format import Manifest
 
 FORM = """\
 Please edit this template and describe the issue/problem you

@@ -12,7 +12,7 @@ from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
-from collectors.node.program import Window, assembled
+from collectors.node.program import CollectionScope, assembled
 from ha_report.translation import Phrase
 
 ON, OFF = 0, 2  # exit statuses of the action
@@ -82,7 +82,7 @@ def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) 
             statuses.append(arrival.text())
 
     item = Item("answer.txt", command, limit_s=min(timeout_s, _LONGEST_WAIT_S))
-    program = assembled(Window(0, 0, 0), {"trial": (item,)}, ["phase trial"])
+    program = assembled(CollectionScope(0, 0, 0), {"trial": (item,)}, ["phase trial"])
     if problem := Conversation(access, node, receive, lambda _: None).run(program):
         return None, problem
     if "timed-out" not in "".join(statuses):

@@ -4,8 +4,8 @@ import os
 from dataclasses import replace
 from pathlib import Path
 
-from ha_report.files import bundle
-from ha_report.files.bundle import ItemRecord, NodeRecord
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import ItemRecord, NodeRecord
 
 
 def merged(before: list[NodeRecord], now: list[NodeRecord], came: Path, folder: Path) -> list[NodeRecord]:
@@ -30,14 +30,14 @@ def _drop_lesser(record: NodeRecord, came: Path, folder: Path) -> None:
 
 def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
     """Return the record of a node after a second attempt."""
-    if now.state == bundle.UNREACHABLE:
+    if now.state == bundle_format.UNREACHABLE:
         return replace(before, problem=now.problem)
     again = {item.name: item for item in now.items}
     items = {item.name: item for item in before.items} | again
     if any(item.name not in again for item in before.items if item.name == "logs"):
         del items["logs"]  # stood for all logs; they have come, each by its name
     kept = sorted((_kept(item, folder) for item in items.values()), key=lambda item: item.name)
-    state = now.state if now.state == bundle.COMPLETE else before.state
+    state = now.state if now.state == bundle_format.COMPLETE else before.state
     settled = {item.command for item in now.items if item.bytes} | {file["path"] for file in now.left_out}
     left_out = [*(file for file in before.left_out if file["path"] not in settled), *now.left_out]
     received_bytes = before.received_bytes + now.received_bytes

@@ -7,8 +7,8 @@ from ha_report.diagnosis.advice.command_type import filled_in
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
-from ha_report.diagnosis.investigation.faults.candidates import TESTS
-from ha_report.diagnosis.investigation.row_hypotheses import found_words
+from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
+from ha_report.diagnosis.investigation.symptom_hypotheses import found_words
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import built_in_symptoms, site
@@ -17,7 +17,7 @@ from ha_report.knowledge.schema import Place, suggestion
 from ha_report.knowledge.site import using_files
 from ha_report.knowledge.slow_expressions import slow_line
 from ha_report.knowledge.symptom_file import Remark, SymptomFile
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from parsers.logs.message_matching import anchors_of
 
 # The names that a row's texts can have besides the groups of its expression.

@@ -14,24 +14,24 @@ import pandas as pd
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.incident.asked_window import AskedWindow
-from ha_report.incident.changes.change import Change
-from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import Change
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.model import Period
+from ha_report.incident.history.model import ResourcePeriod
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import placement
+from ha_report.incident.history.run_intervals import placement
 from ha_report.incident.incident import Incident, with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model import FailedOperation, InputFile
+from ha_report.incident.model.core import FailedOperation, InputFile
+from ha_report.incident.requested_window import AskedWindow
+from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.statements import WordedFact, all_facts
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import named_zone, utc
-from reports.control_characters import one_line
+from reports.text.control_characters import one_line
 
 _WHOLE_NUMBERS = ("interval_ms", "call", "rc")
 _OF_CHANGES = "time since node user command kind effect subject name before after resources text sources".split()
@@ -204,7 +204,7 @@ def _fact_row(fact: Fact, text: str) -> dict[str, object]:
     return _plain(fact) | dict(zip(_LIMITS, limits, strict=True)) | words | {"lasts": fact.lasts}
 
 
-def _period_row(period: Period) -> tuple[object, ...]:
+def _period_row(period: ResourcePeriod) -> tuple[object, ...]:
     begin, end, why = utc(period.begin_us), utc(period.end_us), period.cause and period.cause.value
     place = period.resource, period.node or None
     return *place, period.state.value, period.role, begin, end, period.is_exact, why, period.source, period.confirmed_by

@@ -6,27 +6,27 @@ from contextlib import ExitStack, contextmanager, suppress
 from datetime import tzinfo
 from pathlib import Path
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from ha_report.diagnosis.chosen_cluster import of_one_cluster
-from ha_report.diagnosis.investigation.row_search import has_error
+from ha_report.diagnosis.investigation.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
-from ha_report.files import bundle
-from ha_report.files.bundle import some_of
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import some_of
 from ha_report.files.destination import NoScratch, temporary_folder
-from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
-from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
+from ha_report.incident.model.core import NOT_IN_BUNDLE, InputFile
+from ha_report.incident.requested_window import AskedWindow
 from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, refusals, shown
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
-from parsers.logs.gathering import drop_run_of_crm_report
+from parsers.logs.collector_noise import drop_run_of_crm_report
 from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
-from parsers.readers import SYSTEM_READERS
+from parsers.readers_by_format import SYSTEM_READERS
 from parsers.recognise import MANIFEST, NOT_READ
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
@@ -40,7 +40,7 @@ _REMOVED = f"{NOT_IN_BUNDLE}; the report can do without it"
 _LEFT_FOR_LATER = (BEYOND_LIMIT, NOT_CONVERTED)  # sound input that needs another step: the result is incomplete
 _MOST_UNOPENED = 100  # files and folders that a note names; supportconfig has some 60
 # The name of a manifest, its content, and the files of its bundle by their paths in that.
-_OfBundle = tuple[str, bundle.Manifest, dict[str, InputFile]]
+_OfBundle = tuple[str, bundle_format.Manifest, dict[str, InputFile]]
 
 
 @contextmanager
@@ -49,7 +49,7 @@ def read_incident(
     zone: tzinfo | None,
     progress: Callable[[str], None],
     window: Window | AskedWindow = ALL_TIMES,
-    limits: Limits | None = None,
+    limits: UnpackLimits | None = None,
     jobs: int | None = None,
     *,
     cluster: str | None = None,
@@ -73,7 +73,7 @@ def read_incident(
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
-        opener = Opener(folder or Path(os.devnull), progress, limits or Limits(), whole=on_open is not None)
+        opener = Opener(folder or Path(os.devnull), progress, limits or UnpackLimits(), whole=on_open is not None)
         opened = list(opener.sources(sources, problems))
         opened += opener.nested(opened) if folder else ()
         alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
@@ -208,10 +208,10 @@ def _mark_cut_statuses(readings: Readings) -> None:
 
 def _manifests(readings: Readings) -> Iterator[_OfBundle]:
     for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
-        folder = file.removesuffix(bundle.MANIFEST)
+        folder = file.removesuffix(bundle_format.MANIFEST)
         present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
-        with suppress(bundle.NotABundle):
-            yield file, bundle.load(readings.paths[file].parent), present
+        with suppress(bundle_format.NotABundle):
+            yield file, bundle_format.load(readings.paths[file].parent), present
 
 
 def _absent_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[str]:
@@ -220,7 +220,9 @@ def _absent_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[st
         absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
         needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
         readings.inputs += [
-            InputFile(file.removesuffix(bundle.MANIFEST) + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED)
+            InputFile(
+                file.removesuffix(bundle_format.MANIFEST) + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED
+            )
             for name in absent
         ]
         for name in present.keys() & manifest.cut_files():

@@ -17,17 +17,17 @@ from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from ha_report.errors import UserError
-from ha_report.files.bundle import some_of
+from ha_report.files.bundle_format import some_of
 from ha_report.incident.grouping import grouped
-from ha_report.incident.model import InputFile
-from parsers.bundles import MemberChoice, files_of
+from ha_report.incident.model.core import InputFile
+from parsers.source_files import MemberChoice, files_of
 
 if TYPE_CHECKING:
     from collectors.archives.safe_members import Unpacked
-    from collectors.archives.split_parts import Parts
+    from collectors.archives.split_parts import ArchiveParts
 
 MOST_NESTED = 100  # archives inside the sources that are unpacked
 DEEPEST_NESTED = 3  # of them, inside one another
@@ -56,7 +56,7 @@ class Opener(NamedTuple):
 
     scratch: Path
     progress: Callable[[str], None]
-    limits: Limits
+    limits: UnpackLimits
     whole: bool = False  # also unpack what the layout of a bundle shows as unrelated
 
     def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[Opened]:
@@ -70,7 +70,7 @@ class Opener(NamedTuple):
             except OSError as problem:
                 problems.append(f"{shown(source)}: {_words(problem)}")
 
-    def _open(self, source: str, parts: Parts | None, into: Path) -> Opened:
+    def _open(self, source: str, parts: ArchiveParts | None, into: Path) -> Opened:
         path, given = Path(source), shown(source)
         if source == STDIN or path.is_fifo():
             self.progress(f"Reading {given}")
@@ -104,7 +104,7 @@ class Opener(NamedTuple):
             ]
         return found
 
-    def _archive(self, given: str, files: Path | Parts, into: Path) -> Opened:
+    def _archive(self, given: str, files: Path | ArchiveParts, into: Path) -> Opened:
         """Unpack what is worth reading of an archive."""
         path = files if isinstance(files, Path) else _joined(given, files, into.with_suffix(".joined"))
         archive, unopened = _chosen(path, into, self.limits, whole=self.whole)
@@ -130,7 +130,7 @@ def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
     return lines
 
 
-def _chosen(path: Path, into: Path, limits: Limits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
+def _chosen(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
     from collectors.archives.unpack import unpack  # noqa: PLC0415
 
@@ -167,7 +167,7 @@ def _limit_at(count: int, depth: int) -> str | None:
     return f"at most {MOST_NESTED} inner archives are unpacked" if count >= MOST_NESTED else None
 
 
-def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | Parts]]:
+def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | ArchiveParts]]:
     """Yield the archives in a folder; note its unrelated files, and the later parts of split archives."""
     for file in files_of(holder.root, "", holder.unopened):
         if file.unreadable or file.same_as or file.name in holder.archives:
@@ -182,7 +182,7 @@ def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | Parts]]:
                 yield file.name, file.path
 
 
-def _parts(path: Path) -> Parts | None:
+def _parts(path: Path) -> ArchiveParts | None:
     if path.name.endswith(_FIRST_PARTS):
         from collectors.archives.split_parts import parts_of  # noqa: PLC0415
 
@@ -191,7 +191,7 @@ def _parts(path: Path) -> Parts | None:
     return None
 
 
-def _joined(given: str, parts: Parts, into: Path) -> Path:
+def _joined(given: str, parts: ArchiveParts, into: Path) -> Path:
     from collectors.archives.split_parts import join  # noqa: PLC0415
 
     try:

@@ -2,7 +2,7 @@
 
 A rule concludes long before anybody chooses a language, and report.json stays English whatever the page speaks.
 So a Phrase is a plain English `str` for all that only reads it, and keeps its template and its words for
-`reports/language.py`, which looks the template up in a catalogue (as gettext does with its message ids).
+`reports/text/language.py`, which looks the template up in a catalogue (as gettext does with its message ids).
 """
 
 from __future__ import annotations

@@ -8,16 +8,16 @@ from functools import cache
 from itertools import chain, pairwise
 
 from ha_report.incident.incident import Readings
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
-from parsers.bundle_file import BundleFile
-from parsers.logs.alignment import Alignment, alignments
+from parsers.file_kinds import BundleFile
 from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
-from parsers.logs.clock_changes import HOUR, ClockChange, SecondPass, changes_between, jumps
+from parsers.logs.daylight_saving import HOUR, ClockChange, SecondPass, changes_between, jumps
 from parsers.logs.year_and_zone import Clues, DatedLog, Dating
 from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_beside_lines, year_in_first_lines, years_of
+from parsers.logs.zone_alignment import Alignment, alignments
 
 _LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
 _QUARTER_US = QUARTER_S * SECOND

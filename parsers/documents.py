@@ -10,15 +10,15 @@ from datetime import tzinfo
 from functools import lru_cache, partial
 from pathlib import Path
 
-from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.incident.incident import FileFacts, Readings
-from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
-from ha_report.incident.system_facts import SystemFacts
-from ha_report.placement.cluster_model import Moment
+from ha_report.incident.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
+from ha_report.incident.model.core import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
+from ha_report.incident.model.node_system import SystemFacts
+from ha_report.placement.cluster_model import ClusterModel
+from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree
-from parsers.layouts import UNITS, UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
-from parsers.readers import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
+from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -39,7 +39,7 @@ Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts 
 XML_READ = ("cib", "crm_mon-xml", CLUSTER_CONF)
 
 
-class Document:
+class ParsedDocument:
     """The content of a document."""
 
     def __init__(self) -> None:
@@ -50,12 +50,14 @@ class Document:
         self.is_cut_off = False  # its last lines show that more followed
 
 
-def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo, collected_us: int = 0) -> Document:
+def read_document(
+    data: bytes, known_format: str | None, file: str, zone: tzinfo, collected_us: int = 0
+) -> ParsedDocument:
     """Return the content of a document; `known_format` is the one that parsers.recognise found, if any.
 
     Times without a year are before `collected_us`, a naive time.
     """
-    document, time = Document(), NodeTime(zone, collected_us)
+    document, time = ParsedDocument(), NodeTime(zone, collected_us)
     if known_format == CLUSTER_STOPPED:
         return document  # be it text, or XML that ends early
     if known_format in XML_READ:
@@ -79,7 +81,7 @@ def _is_cut_off(text: str, known_format: str | None) -> bool:
     return known_format == "crm-configure" and text.rstrip().endswith("\\")
 
 
-def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
+def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
     """Yield each section that is about the cluster, with empty lines in place of the text before it, and what it is."""
     headings = list(HEADING.finditer(text))
     ends = [*[found.start() for found in headings[1:]], len(text)]
@@ -100,7 +102,7 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
         yield text, UNITS
 
 
-def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: Document) -> None:
+def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: ParsedDocument) -> None:
     if kind in SYSTEM_READERS:
         arguments = (file, time) if kind in WITH_TIMES else (file,)
         document.facts.append(reader_of(kind)(text.split("\n"), *arguments) if SYSTEM_READERS[kind] else SystemFacts())
@@ -145,7 +147,7 @@ def _without_comments(text: str) -> str:
     return "\n" * text.count("\n", 0, begin) + text[begin:]
 
 
-def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: Document) -> None:
+def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: ParsedDocument) -> None:
     tree, moment = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
     document.damage = tree.error
     if tree.root is None:
@@ -167,7 +169,7 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
 
 
 @lru_cache(maxsize=1)  # each node has a copy, which holds the history of all nodes
-def _parsed_cib(data: bytes) -> tuple[xml_tree.Document, Moment | None]:
+def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]:
     from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
 
     tree = xml_tree.parse(data)

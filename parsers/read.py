@@ -12,10 +12,12 @@ from typing import Any, NamedTuple
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
 from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
-from ha_report.incident.model import Event, Source
-from ha_report.incident.system_facts import SudoCommand, SystemFacts
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from ha_report.times import instant
-from parsers.bundle_file import (
+from parsers.bundle_layouts import OUTPUT
+from parsers.dating import BundleDates, DatedFile
+from parsers.file_kinds import (
     BundleFile,
     add_original_size,
     add_text_clues,
@@ -25,20 +27,18 @@ from parsers.bundle_file import (
     recognise_file,
     skip_own_reports,
 )
-from parsers.bundles import files_of
-from parsers.dating import BundleDates, DatedFile
-from parsers.layouts import OUTPUT
 from parsers.logs import event_limit
-from parsers.logs.headers import fields_of
 from parsers.logs.line_counts import LineCounter
+from parsers.logs.line_headers import fields_of
 from parsers.logs.node_names import file_node, node_aliases
 from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
-from parsers.readers import pasted_outputs
+from parsers.readers_by_format import pasted_outputs
 from parsers.recognise import has_sections
+from parsers.source_files import files_of
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 

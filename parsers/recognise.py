@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import CLUSTER_STOPPED
+from ha_report.incident.model.core import CLUSTER_STOPPED
 
 CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles
@@ -31,7 +31,7 @@ class ContentRow(NamedTuple):
     regex: str
     example: str
     words: tuple[str, ...]
-    reader: str = ""  # of a text: a function in this package, which parsers.readers loads
+    reader: str = ""  # of a text: a function in this package, which parsers.readers_by_format loads
 
     def is_in(self, head: str) -> bool:
         """Return whether the beginning of a file has this format."""

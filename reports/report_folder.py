@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import refuse_links
-from reports.json_report import SCHEMA
+from reports.exports.report_json import SCHEMA
 
 NAMES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 

@@ -2,6 +2,7 @@
 
 import ast
 import re
+from collections import Counter, defaultdict
 from functools import cache
 from pathlib import Path
 
@@ -33,18 +34,18 @@ LAYERS = (
 )
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
-    ("advice", "told_facts", "subjects"),
+    ("advice", "findings.fact_sentences", "claims.subjects"),
     ("rule",),
     ("investigation",),
-    ("placement_remedies", "explained_finding", "equal_failures", "checks"),
+    ("why.remedies", "findings.from_explanation", "findings.equal_failures", "checks"),
     ("reason_chain",),
-    ("impact", "outage_claims", "settled_claims", "node_answers"),
-    ("build_finding", "graph", "ranking"),
-    ("wording", "recurrences"),
+    ("impact", "claims.explained_outages", "claims.resolved", "why.placement_answers"),
+    ("findings.from_failures", "claims.graph", "claims.ranking"),
+    ("claims.link_wording", "claims.recurrences"),
     tuple(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py")),
     ("rules",),
     ("engine",),
-    ("chosen_cluster", "failure_causes", "in_words", "trace"),
+    ("chosen_cluster", "why.failure_causes", "rule_summaries", "trace"),
 )
 INSIDE = {f"ha_report.diagnosis.{name}": height for height, names in enumerate(DIAGNOSIS) for name in names}
 HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
@@ -86,7 +87,8 @@ def points_up(module, imported, heights):
 
 
 def test_each_part_of_the_diagnosis_has_a_layer():
-    inside = (module_of(path) for path in SOURCES if module_of(path).startswith("ha_report.diagnosis."))
+    modules = (module_of(path) for path in SOURCES if path.name != "__init__.py")
+    inside = (module for module in modules if module.startswith("ha_report.diagnosis."))
     assert [module for module in inside if layer_of(module, INSIDE) is None] == []
 
 
@@ -136,13 +138,13 @@ def test_no_module_has_more_than_400_lines():
 @pytest.mark.parametrize(
     ("module", "source"),
     [
-        ("ha_report.incident.model", "from ha_report.diagnosis import engine"),
+        ("ha_report.incident.model.core", "from ha_report.diagnosis import engine"),
         ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
-        ("ha_report.diagnosis.ranking", "from ha_report.diagnosis.rules.nodes import nodes_lost"),
-        ("ha_report.diagnosis.rules.nodes.nodes_lost", "from ha_report.diagnosis.rules.network import split_brain"),
+        ("ha_report.diagnosis.claims.ranking", "from ha_report.diagnosis.rules.nodes import lost_nodes"),
+        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from ha_report.diagnosis.rules.network import split_brain"),
         ("parsers.read", "from collectors.archives.unpack import unpack"),
         ("parsers.status.text", "def read():\n    import ha_report.commands.main"),
-        ("ha_report.diagnosis.rules.nodes.nodes_lost", "from reports import terminal"),
+        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from reports import terminal"),
     ],
 )
 def test_a_wrong_import_is_found(module, source):
@@ -153,7 +155,7 @@ TIME_FORMATS = {"clock", "date_and_clock", "TimeWord", "strftime", "isoformat"}
 WINDOW_SEARCHES = {"between", "any_between", "logged_by", "logged_about", "failures_between", "lines_between"}
 TAKE_A_SPAN = {"during", "logged_during", "episodes_during"}
 # Their subject is the times of the files themselves, for which there are no facts.
-ABOUT_TIMES = ("nodes/clocks.py", "setup/missing_logs.py")
+ABOUT_TIMES = ("nodes/clock_skew.py", "setup/missing_logs.py")
 
 
 def own_history_in(source):
@@ -179,7 +181,7 @@ def test_rules_leave_times_and_impact_to_the_facts():
 @pytest.mark.parametrize(
     "source",
     [
-        "from ha_report.incident.phrases import clock as at",
+        "from ha_report.incident.wording.phrases import clock as at",
         "finding.time.strftime('%T')",
         "event_lookups.between(events, first, last)",
         "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",
@@ -198,3 +200,24 @@ def test_tolerances_in_time_stand_in_one_module():
         (path.name, name) for path in checked for row in length.findall(path.read_text()) for name in row.split(", ")
     }
     assert {(file, name) for file, name in names if name.lstrip("_") not in units} == set()
+
+
+def test_no_two_public_classes_share_a_name():
+    names = Counter(
+        name for path in SOURCES for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(), re.MULTILINE)
+    )
+    assert len(names) > 100
+    assert [name for name, count in names.items() if count > 1] == []
+
+
+def confusable(names):
+    """Return the groups of names that differ only by a plural or by the order of their words."""
+    groups = defaultdict(set)
+    for name in names:
+        groups[frozenset(word.removesuffix("s") for word in name.split("_"))].add(name)
+    return [group for group in groups.values() if len(group) > 1]
+
+
+def test_no_two_modules_differ_by_a_plural_or_by_word_order():
+    assert confusable(["lost_nodes", "node_lost", "nodes"]) == [{"lost_nodes", "node_lost"}]
+    assert confusable(path.stem for path in SOURCES) == []

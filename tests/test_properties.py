@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from ha_report import demo
 from ha_report.errors import UserError
 from ha_report.reading import read_incident
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import plain
 
 SLOW = settings(max_examples=40, suppress_health_check=list(HealthCheck))

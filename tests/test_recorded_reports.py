@@ -15,10 +15,10 @@ from pathlib import Path
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
+from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
-from reports import json_report
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from tests.rules.incidents import DATA, copied, incident_of
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -95,7 +95,7 @@ def written(name):
     case = ROOT / name if name.startswith("ha_report") else DATA.parent / name
     with copied(case) as folder, incident_of(folder) as incident:
         report = Mask(incident)(build_report(incident, findings_of(incident), version="", answers=answers_of(incident)))
-        content = json.loads(json_report.render(report)) | {"facts": incident.facts}
+        content = json.loads(report_json.render(report)) | {"facts": incident.facts}
         content |= {"settings": report.settings, "verdict": report.verdict._replace(finding=None)}
         content["timeline"] = list(events_by_kind(content["timeline"]))
         lines = [f"== {name}"]

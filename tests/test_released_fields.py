@@ -6,12 +6,14 @@ import pytest
 
 import ha_report
 from ha_report import notebook
-from ha_report.incident import configuration, finding, incident, model, system_facts
-from ha_report.incident.changes import change
+from ha_report.incident import incident
+from ha_report.incident.changes import model
+from ha_report.incident.model import configuration, core, node_system
+from ha_report.incident.results import finding
 from tests.conftest import ROOT
 from tests.known_failures import listed_in
 
-MODULES = (notebook, incident, model, configuration, system_facts, finding, change)
+MODULES = (notebook, incident, core, configuration, node_system, finding, model)
 CIB = """<cib><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
 <resources><group id="g">

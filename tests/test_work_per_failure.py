@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from benchmarks import generate, growing
-from ha_report.diagnosis import equal_failures
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.model import OperationRecord, Source
-from ha_report.incident.operations.failed_operations import failed_operations
-from ha_report.incident.operations.failures import failures
-from reports.build_report import build_report
+from ha_report.diagnosis.findings import equal_failures
+from ha_report.incident.model.core import OperationRecord, Source
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.merge_records import failed_operations
+from reports.content.build_report import build_report
 from tests.incident.test_failed_operations import BASE, SYSLOG
 from tests.rules.incidents import incident_of
 

@@ -8,7 +8,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.commands.rules import agents_of, capital, more_on
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.in_words import in_general, summary
+from ha_report.diagnosis.rule_summaries import in_general, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 from ha_report.knowledge.toml_files import rule_texts

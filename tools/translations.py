@@ -22,12 +22,14 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
 from ha_report.diagnosis.checks.run import SUBJECTS
-from ha_report.incident.changes import change
+from ha_report.incident.changes import model
 from ha_report.incident.wording.times import _UNITS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
-from reports import markdown_details, mermaid_gantt, no_failure, terminal, unexplained_failures
-from reports.language import DOMAIN, LANGUAGES, LOCALE
+from reports.markdown import details, mermaid_gantt
+from reports.summary import healthy_headline, unexplained_headline
+from reports.terminal import full_view
+from reports.text.language import DOMAIN, LANGUAGES, LOCALE
 from reports.timeline import terminal_plot
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -43,20 +45,20 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.UNTOLD
     yield from (("ha_report/incident/wording/times.py", text) for _, text in _UNITS)
-    changes = (*change.SENTENCES.values(), *change.SENTENCES_WITH_USER.values(), change.OTHERWISE)
-    yield from (("ha_report/incident/changes/change.py", text) for text in changes)
-    failed = (*unexplained_failures.FAILED.values(), unexplained_failures.FAILED_OTHERWISE)
-    yield from (("reports/unexplained_failures.py", text) for text in failed)
-    counted = (*no_failure.COUNTED.values(), no_failure.NO_FAILURE, no_failure.NO_CLUSTER)
-    yield from (("reports/no_failure.py", pair) for pair in counted)
+    changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.OTHERWISE)
+    yield from (("ha_report/incident/changes/model.py", text) for text in changes)
+    failed = (*unexplained_headline.FAILED.values(), unexplained_headline.FAILED_OTHERWISE)
+    yield from (("reports/summary/unexplained_headline.py", text) for text in failed)
+    counted = (*healthy_headline.COUNTED.values(), healthy_headline.NO_FAILURE, healthy_headline.NO_CLUSTER)
+    yield from (("reports/summary/healthy_headline.py", pair) for pair in counted)
     yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.MEANING.values())
-    texts = (*CONFIDENCES, *SEVERITIES, "yes", "no", markdown_details.MORE_STEPS)
-    yield from (("reports/markdown_details.py", text) for text in texts)
+    texts = (*CONFIDENCES, *SEVERITIES, "yes", "no", details.MORE_STEPS)
+    yield from (("reports/markdown/details.py", text) for text in texts)
     chart = (*mermaid_gantt.STATES.values(), *mermaid_gantt.EVENTS.values())
-    yield from (("reports/mermaid_gantt.py", text) for text in chart)
+    yield from (("reports/markdown/mermaid_gantt.py", text) for text in chart)
     yield from (
-        ("reports/terminal.py", pair)
-        for name, pair in vars(terminal).items()
+        ("reports/terminal/full_view.py", pair)
+        for name, pair in vars(full_view).items()
         if name.startswith("MORE_") and name != "MORE_LANES"
     )
 

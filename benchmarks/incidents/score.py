@@ -10,11 +10,11 @@ from typing import Any
 from benchmarks.incidents.names import NODES
 from benchmarks.incidents.truth import Truth
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.finding import Aspect
+from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.base import Site, built_in_symptoms, using
 from ha_report.reading import read_incident
-from reports import json_report
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 
 Data = dict[str, Any]
 
@@ -79,7 +79,7 @@ def report_on(folder: Path, site: Site | None = None) -> Data:
     bundle = min(folder.glob("bundle*"))
     with using(site), read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _problems):
         findings = findings_of(incident)
-        report: Data = json_report.without_events(build_report(incident, findings, version=""))
+        report: Data = report_json.without_events(build_report(incident, findings, version=""))
     ruled_out = [part.sentence for finding in findings for part in finding.parts if part.aspect is Aspect.RULED_OUT]
     for finding in report["findings"]:
         for sentence in ruled_out:

@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
-from ha_report.files import bundle
+from ha_report.files import bundle_format
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.destination import exchange, refuse_links
 
@@ -56,10 +56,13 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
 def strangers(dest: Path) -> str | None:
     """Return the name of a file in `dest` that does not belong to a bundle, None if there is none."""
     names = {entry.name for entry in dest.iterdir()} if dest.is_dir() else set()
-    if not bundle.is_bundle(dest):
+    if not bundle_format.is_bundle(dest):
         return min(names, default=None)
-    nodes = {node.name for node in bundle.load(dest).nodes}
-    return min(names - nodes - {bundle.MANIFEST, bundle.DESCRIPTION, bundle.DIFFERENCES, *REPORT}, default=None)
+    nodes = {node.name for node in bundle_format.load(dest).nodes}
+    return min(
+        names - nodes - {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT},
+        default=None,
+    )
 
 
 def is_ours(archive: Path, name: str) -> bool:
@@ -67,7 +70,7 @@ def is_ours(archive: Path, name: str) -> bool:
     with suppress(*DAMAGE, tarfile.TarError):
         with opened(archive, whole=False) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
             first = tar.next()
-        return first is not None and first.name == f"{name}/{bundle.MANIFEST}"
+        return first is not None and first.name == f"{name}/{bundle_format.MANIFEST}"
     return False
 
 

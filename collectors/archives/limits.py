@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 
-class Limits(NamedTuple):
+class UnpackLimits(NamedTuple):
     """Limits for unpacking an archive.  Real ones stay far below, decompression bombs go far above."""
 
     total_bytes: int = 20 << 30
@@ -13,9 +13,9 @@ class Limits(NamedTuple):
     depth: int = 100  # folders inside each other
 
 
-LIMITS = Limits()
+LIMITS = UnpackLimits()
 
 
-def limits_of(gigabytes: int) -> Limits:
+def limits_of(gigabytes: int) -> UnpackLimits:
     """Return limits that allow any ratio up to a total of `gigabytes`."""
-    return Limits(total_bytes=gigabytes << 30, ratio_from_bytes=gigabytes << 30)
+    return UnpackLimits(total_bytes=gigabytes << 30, ratio_from_bytes=gigabytes << 30)

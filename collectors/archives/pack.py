@@ -18,7 +18,7 @@ from typing import Any, BinaryIO, cast
 
 from collectors.archives.destination import REPORT, cannot_write
 from ha_report.errors import UserError
-from ha_report.files import bundle
+from ha_report.files import bundle_format
 from ha_report.files.destination import drafted, new_private
 from ha_report.files.zstandard import zstd
 
@@ -113,7 +113,7 @@ def _add(tar: tarfile.TarFile, paths: Iterable[Path], above: str, dropped: Event
         member.uname = member.gname = ""
         return member
 
-    for path in sorted(paths, key=lambda path: (path.name != bundle.MANIFEST, path.name)):
+    for path in sorted(paths, key=lambda path: (path.name != bundle_format.MANIFEST, path.name)):
         tar.add(path, above + path.name, filter=passed)
 
 

@@ -14,8 +14,8 @@ from pathlib import Path, PurePosixPath
 from posixpath import normpath
 from typing import Any, NamedTuple
 
-from collectors.archives.limits import Limits
-from collectors.archives.source import Source, Stop
+from collectors.archives.limits import UnpackLimits
+from collectors.archives.tar_source import Stop, TarSource
 from ha_report.files.safe_regex import when_used
 
 MOST_LINKS = 40  # that lead from one to the next; Linux follows no more
@@ -26,7 +26,7 @@ BY_NAMES = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip
 
 
-class Refusal(NamedTuple):
+class RefusedMember(NamedTuple):
     """A member that was not unpacked."""
 
     name: str  # as the archive names it, control characters escaped
@@ -44,7 +44,7 @@ class Unpacked:
 
     root: Path  # the archive's one top folder, or else the folder that it was unpacked into
     members: list[str]  # files, then links, as the archive names them, in its order
-    refused: list[Refusal]
+    refused: list[RefusedMember]
     damage: str | None  # why it was not read to its end, and how far it was
     cut: Path | None = None  # the file in which the damage lies
     dangling: dict[str, str] = field(default_factory=dict)  # refused links: path -> path of what is not there
@@ -62,13 +62,13 @@ class BeyondLimit(Refused):
 class Unpacking(ABC):
     """Unpacks one archive."""
 
-    source: Source
+    source: TarSource
     into: Path
-    limits: Limits
+    limits: UnpackLimits
     wants: Callable[[str], bool] | None = None  # is asked with the path of each member; that of a folder ends with "/"
     members: dict[Path, str] = field(default_factory=dict)  # place -> name, in the order of the archive
     links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # place -> name and target; made last
-    refused: list[Refusal] = field(default_factory=list)
+    refused: list[RefusedMember] = field(default_factory=list)
     unwanted: int = 0  # members
     tops: set[str] = field(default_factory=set)  # first parts of the paths that were not wanted
     cut: Path | None = None
@@ -136,7 +136,7 @@ class Unpacking(ABC):
             else:
                 self.write(archive, member, place)
         except Refused as why:
-            self.refused.append(Refusal(_shown(member.name), str(why), isinstance(why, BeyondLimit)))
+            self.refused.append(RefusedMember(_shown(member.name), str(why), isinstance(why, BeyondLimit)))
         except OSError as error:
             if error.errno not in BY_NAMES:
                 raise  # the disk's fault: what the archive holds is not known then
@@ -144,7 +144,7 @@ class Unpacking(ABC):
 
     def refuse(self, name: str, why: str) -> None:
         """Note a member that is not unpacked."""
-        self.refused.append(Refusal(_shown(name), why))
+        self.refused.append(RefusedMember(_shown(name), why))
 
     def parts_of(self, name: str) -> tuple[str, ...]:
         """Return the parts of the path `name`; raise Refused if it leads outside or cannot be shown."""

@@ -16,14 +16,14 @@ from ha_report.files.safe_regex import when_used
 _FIRST = when_used(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
 
 
-class Parts(NamedTuple):
+class ArchiveParts(NamedTuple):
     """The files of an archive."""
 
     paths: list[Path]  # in order, up to the first that is missing
     after_gap: list[Path]
 
 
-def parts_of(first: Path) -> Parts | None:
+def parts_of(first: Path) -> ArchiveParts | None:
     """Return the parts of the archive that begins in `first`; None if it is not the first of several."""
     match = _FIRST.fullmatch(first.name)
     if match is None:
@@ -36,10 +36,10 @@ def parts_of(first: Path) -> Parts | None:
         return None
     numbers = [int(path.name[len(stem) :]) if match["digits"] else _of_letters(path.name) for path in paths]
     whole = sum(number - numbers[0] == place for place, number in enumerate(numbers))
-    return Parts(paths[:whole], paths[whole:])
+    return ArchiveParts(paths[:whole], paths[whole:])
 
 
-def join(parts: Parts, into: Path) -> Path:
+def join(parts: ArchiveParts, into: Path) -> Path:
     """Write the archive to the new file `into`, and return that."""
     into.parent.mkdir(parents=True, exist_ok=True)
     with into.open("xb") as whole:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacking
-from collectors.archives.source import CUT_OFF, HEADER_BYTES, Source, Stop
+from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, Stop, TarSource
 from ha_report.files.safe_regex import when_used
 
 if TYPE_CHECKING:
@@ -123,7 +123,7 @@ class TarStream:
     tarfile takes 2 s for the 14,000 headers of a sosreport, of which 70 are wanted; a glance at name and size takes 0.2 s.
     """
 
-    def __init__(self, source: Source) -> None:
+    def __init__(self, source: TarSource) -> None:
         self._source = source
         self._buffer, self._begin = b"", 0  # and the position of its first byte
         self._position = 0

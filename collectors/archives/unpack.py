@@ -6,11 +6,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO
 
-from collectors.archives.limits import LIMITS, Limits
+from collectors.archives.limits import LIMITS, UnpackLimits
 from collectors.archives.recognise import BLOCK, is_zip
 from collectors.archives.safe_members import Unpacked
-from collectors.archives.source import Source
 from collectors.archives.tar_archive import TarUnpacking
+from collectors.archives.tar_source import TarSource
 from collectors.archives.zip_archive import ZipSource, ZipUnpacking
 from ha_report.errors import UserError
 from ha_report.files.read_ahead import read_ahead
@@ -18,7 +18,9 @@ from ha_report.files.read_ahead import read_ahead
 NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
 
 
-def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str], bool] | None = None) -> Unpacked:
+def unpack(
+    path: Path, into: Path, limits: UnpackLimits = LIMITS, wants: Callable[[str], bool] | None = None
+) -> Unpacked:
     """Unpack the archive at `path` into the folder `into`, which is made if it is not there.
 
     With `wants`, only the members are unpacked for whose paths it is true; the path of a folder ends with a slash.
@@ -40,7 +42,7 @@ def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str
             ) from error
 
 
-def _source(path: Path, file: BinaryIO, limits: Limits) -> Source:
+def _source(path: Path, file: BinaryIO, limits: UnpackLimits) -> TarSource:
     head = file.read(BLOCK)
     file.seek(0)
-    return ZipSource(file, limits) if is_zip(head) else Source(file, limits, read_ahead(path))
+    return ZipSource(file, limits) if is_zip(head) else TarSource(file, limits, read_ahead(path))

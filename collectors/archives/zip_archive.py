@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from collectors.archives.safe_members import Refused, Unpacking
-from collectors.archives.source import Source, Stop
+from collectors.archives.tar_source import Stop, TarSource
 from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
 _CHUNK_BYTES = 1 << 20
@@ -29,7 +29,7 @@ _MS_DOS = 0  # the system that made a member: its names may contain backslashes
 _DEFECTS = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError, LookupError)
 
 
-class ZipSource(Source):
+class ZipSource(TarSource):
     """Counts the bytes that come out of a zip archive."""
 
     def count(self, data: bytes) -> None:

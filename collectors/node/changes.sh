@@ -3,7 +3,7 @@
 # Prints what was changed in the window: packages, and commands by sudo.  A part of the program that runs on a cluster
 # node; see node.sh.  It uses logs.sh, window.sh, resources.sh, paths.sh and rights.sh.
 #
-# Given are from and to, and the patterns of ha_report/files/private_words.py.
+# Given are from and to, and the patterns of ha_report/files/sudo_arguments.py.
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 

@@ -29,7 +29,7 @@ class Conversation:
     receive: Callable[[stream.Arrival], None]
     tell_wait: Callable[[str], None] = lambda _: None  # gets what is waited for, about once a second
     note_session: Callable[[ssh.Session], None] = lambda _: None  # for whoever may want to stop it
-    limits: stream.Limits = stream.LIMITS
+    limits: stream.StreamLimits = stream.LIMITS
     greeting: stream.Greeting | None = None  # None: the node has not answered
     _wire: stream.Wire | None = field(default=None, repr=False)
     _waits_for: str = LOGIN

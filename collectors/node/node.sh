@@ -168,7 +168,7 @@ show_file() {
     )
 }
 
-# Passes standard input on, unless it is empty, below a line that names its format $1 (parsers/readers.py).
+# Passes standard input on, unless it is empty, below a line that names its format $1 (parsers/readers_by_format.py).
 titled() {
     IFS= read -r titled_line || return 0
     printf '# ha-report: %s\n%s\n' "$1" "$titled_line"

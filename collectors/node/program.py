@@ -11,7 +11,7 @@ from collectors.node import collected_items
 from collectors.node.collected_items import Folder
 from collectors.node.item import Item
 from collectors.node.machine_items import UNIT_SETTINGS
-from ha_report.files import private_words
+from ha_report.files import sudo_arguments
 
 HERE = Path(__file__).parent
 SCRIPTS = (
@@ -45,7 +45,7 @@ ITEM_TIMEOUT_S = 10  # the limits of the items are written for this
 
 
 @dataclass(frozen=True)
-class Window:
+class CollectionScope:
     """What to collect: the period, and how much."""
 
     begin_s: int  # seconds since 1970, by the clock of the machine that collects
@@ -63,7 +63,7 @@ class Window:
     is_open: bool = False  # it ends "now": on each node, when that has taken the cluster's status
 
 
-def program(window: Window, only: Collection[str] | None = None, key: str = "") -> str:
+def program(window: CollectionScope, only: Collection[str] | None = None, key: str = "") -> str:
     """Return the program for a node; `only` names the items to collect, None means all.
 
     "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
@@ -80,7 +80,7 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 
-def for_paths(window: Window, paths: Collection[str], key: str, need_tests: Collection[str] = ()) -> str:
+def for_paths(window: CollectionScope, paths: Collection[str], key: str, need_tests: Collection[str] = ()) -> str:
     """Return the program that looks at paths which other nodes have named, and runs the commands `need_tests`."""
     listed = shlex.quote("\n".join(paths))
     rows = [collected_items.PATHS_OF_OTHERS] if paths else []
@@ -93,7 +93,7 @@ def for_paths(window: Window, paths: Collection[str], key: str, need_tests: Coll
 
 def discovery() -> str:
     """Return the program that finds out which nodes the cluster has."""
-    return assembled(Window(0, 0, 0), {"discovery": collected_items.DISCOVERY}, ["phase discovery"])
+    return assembled(CollectionScope(0, 0, 0), {"discovery": collected_items.DISCOVERY}, ["phase discovery"])
 
 
 def waiting(seconds: int) -> Item:
@@ -131,7 +131,7 @@ def _folders(folders: list[Folder]) -> str:
     return "{ " + " ".join(calls) + " send_folder_status; } | compress"
 
 
-def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
+def assembled(window: CollectionScope, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
     parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
@@ -152,7 +152,7 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     return "\n\n".join(parts) + "\n"
 
 
-def _settings(window: Window, key: str) -> str:
+def _settings(window: CollectionScope, key: str) -> str:
     lines = (
         f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
         f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
@@ -161,8 +161,8 @@ def _settings(window: Window, key: str) -> str:
         f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
         f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
         f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
-        f"sudo_with_arguments={shlex.quote(' '.join(private_words.WITH_ARGUMENTS))}",
-        f"sudo_on_files={shlex.quote(' '.join(private_words.ON_FILES))}",
+        f"sudo_with_arguments={shlex.quote(' '.join(sudo_arguments.WITH_ARGUMENTS))}",
+        f"sudo_on_files={shlex.quote(' '.join(sudo_arguments.ON_FILES))}",
     )
     return "\n".join(lines)
 

@@ -10,12 +10,16 @@ from collectors.node import collected_items, stream
 from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import Redactor
-from ha_report.files import bundle
-from ha_report.files.bundle import ItemRecord, NodeRecord
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import ItemRecord, NodeRecord
 
 ERROR_CHARACTERS = 2000  # of standard error that the manifest keeps
 LOST = "the connection was lost before it was sent"
-STATUS_WORDS = (bundle.TIMED_OUT, bundle.TRUNCATED, bundle.SKIPPED)  # node.sh sends these in place of an exit status
+STATUS_WORDS = (
+    bundle_format.TIMED_OUT,
+    bundle_format.TRUNCATED,
+    bundle_format.SKIPPED,
+)  # node.sh sends these in place of an exit status
 COMMANDS = {item.file: item.command for item in collected_items.ITEMS.values()}
 # Always collected: it names passwords that may also be in other files.
 TELLS_SECRETS = "cib.xml"
@@ -159,7 +163,7 @@ class NodeReceiver:
         ]
         known = {record.name for record in records}
         records += [
-            ItemRecord(name, bundle.FAILED, command=command, problem=LOST)
+            ItemRecord(name, bundle_format.FAILED, command=command, problem=LOST)
             for name, command in expected.items()
             if name not in known and not (name == "logs" and self.logs_received)
         ]
@@ -167,7 +171,7 @@ class NodeReceiver:
 
     def cut_off_record(self, name: str, *, settled: bool) -> ItemRecord:
         """Return the record of a file whose status was never received."""
-        record = ItemRecord(name, bundle.FAILED, command=COMMANDS.get(name), problem=bundle.CUT_OFF)
+        record = ItemRecord(name, bundle_format.FAILED, command=COMMANDS.get(name), problem=bundle_format.CUT_OFF)
         self.measure(record, [name], settled=settled)
         return record
 
@@ -186,7 +190,7 @@ class NodeReceiver:
         problems = [self.files[file_name].problem for file_name in inside]
         errors = harmless(self.errors.get(name, "").strip())
         if not record.bytes and _GAVE_UP.search(errors):
-            record.status = bundle.TIMED_OUT
+            record.status = bundle_format.TIMED_OUT
         record.problem = "; ".join(filter(None, [*problems, errors]))[:ERROR_CHARACTERS] or None
         if settled and not record.bytes:
             for file_name in inside:
@@ -200,7 +204,7 @@ class NodeReceiver:
             record.bytes = sum(self.files[name].plain.size for name in names)
             return
         record.bytes = sum(path.stat().st_size for path in paths)
-        record.sha256 = bundle.sha256_of(paths) if record.bytes else None
+        record.sha256 = bundle_format.sha256_of(paths) if record.bytes else None
         record.redacted = dict(sum((self.files[name].redacted for name in names), Counter[str]()))
 
 
@@ -217,10 +221,10 @@ def _status_word(status: str, size: int) -> str:
     if status in STATUS_WORDS:
         return status
     if status == "127" and not size:
-        return bundle.MISSING
+        return bundle_format.MISSING
     if status not in ("0", "127"):
-        return bundle.FAILED
-    return bundle.OK if size else bundle.EMPTY
+        return bundle_format.FAILED
+    return bundle_format.OK if size else bundle_format.EMPTY
 
 
 def _seconds(begin: str, end: str) -> float | None:

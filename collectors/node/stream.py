@@ -58,7 +58,7 @@ class TooMuch(Exception):
     """The node sent more than the limits allow."""
 
 
-class Limits(NamedTuple):
+class StreamLimits(NamedTuple):
     """What one node may send."""
 
     plain_bytes: int = 4 << 30  # after decompression
@@ -67,7 +67,7 @@ class Limits(NamedTuple):
     slowest_bytes_s: int = 2000
 
 
-LIMITS = Limits()
+LIMITS = StreamLimits()
 
 
 class _Gzip:
@@ -121,7 +121,7 @@ class Wire:
     """
 
     def __init__(
-        self, descriptor: int, limits: Limits = LIMITS, gets_on: Callable[[float], bool] = lambda _: False
+        self, descriptor: int, limits: StreamLimits = LIMITS, gets_on: Callable[[float], bool] = lambda _: False
     ) -> None:
         self.gets_on = gets_on
         self.descriptor = descriptor

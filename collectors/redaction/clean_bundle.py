@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from collectors.archives import destination, pack
-from collectors.archives.limits import LIMITS, Limits
+from collectors.archives.limits import LIMITS, UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.safe_members import Unpacked
 from collectors.archives.unpack import unpack
@@ -22,7 +22,7 @@ from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import LOOKED_AT, Pseudonyms
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files import bundle
+from ha_report.files import bundle_format
 from ha_report.files.compression import DAMAGE, compression_of, opened
 from ha_report.files.destination import write_private
 
@@ -41,7 +41,7 @@ class Cleaning:
     redactor: Redactor
     pseudonyms: Pseudonyms | None
     scratch: Path
-    limits: Limits = LIMITS
+    limits: UnpackLimits = LIMITS
     redacted: dict[str, Counter[str]] = field(default_factory=dict)  # file -> name -> how often
     left_out: dict[str, str] = field(default_factory=dict)  # file -> why
     ours: bool = False  # whether ha-report made it: then its manifest is updated
@@ -54,9 +54,9 @@ class Cleaning:
 
         A record of what was masked comes with them.
         """
-        self.ours = bundle.is_bundle(source)
+        self.ours = bundle_format.is_bundle(source)
         if self.ours:
-            self.learn_names(source / bundle.MANIFEST, bundle.MANIFEST)
+            self.learn_names(source / bundle_format.MANIFEST, bundle_format.MANIFEST)
         self.learn(source, "", 0)
         self.write(source, into, "")
         if self.ours:
@@ -73,11 +73,11 @@ class Cleaning:
     @property
     def not_copied(self) -> tuple[str, ...]:
         """Files at the top that are made again instead of copied."""
-        return (*destination.REPORT, RECORD, *((bundle.MANIFEST,) if self.ours else ()))
+        return (*destination.REPORT, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
 
     def write_manifest(self, source: Path, into: Path) -> None:
         """Write the manifest of a bundle of ha-report: the sizes and hashes of its files now, and what was masked."""
-        manifest = json.loads((source / bundle.MANIFEST).read_text("utf-8"))
+        manifest = json.loads((source / bundle_format.MANIFEST).read_text("utf-8"))
         for node in manifest["nodes"]:
             for item in node["items"]:
                 name = f"{node['name']}/{item['name']}"
@@ -88,8 +88,8 @@ class Cleaning:
                 item["redacted"] = dict(counts)
                 path = into / self.renamed(name)
                 if path.is_file():
-                    item["bytes"], item["sha256"] = path.stat().st_size, bundle.sha256_of([path])
-        write_private(into / bundle.MANIFEST, json.dumps(self.strings(manifest), indent=1) + "\n")
+                    item["bytes"], item["sha256"] = path.stat().st_size, bundle_format.sha256_of([path])
+        write_private(into / bundle_format.MANIFEST, json.dumps(self.strings(manifest), indent=1) + "\n")
 
     def strings(self, value: Any) -> Any:
         """Return JSON data with its texts masked and pseudonyms put in."""

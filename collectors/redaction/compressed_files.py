@@ -16,7 +16,7 @@ from collectors.archives.limits import LIMITS
 from collectors.archives.pack import compressing
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from ha_report.files.compression import DAMAGE, Contents, compression_of
+from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of
 from ha_report.files.destination import new_private
 
 
@@ -50,7 +50,7 @@ def receive(
 def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Iterator[bytes]:
     """Yield the decompressed contents up to damage, and no more than the limits allow."""
     file = cast("BinaryIO", SimpleNamespace(read=reader(packed.look())))  # the standard decoders need no more
-    stream = Contents(file, compression, fast=False)
+    stream = DecompressedStream(file, compression, fast=False)
     left = max(LIMITS.ratio_from_bytes, packed.size * LIMITS.ratio)
     try:
         while data := stream.read1(BLOCK):

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.secret_names import is_harmless_word, is_secret_name, is_secret_value
 from ha_report.files.masked_values import MASKED
 from ha_report.files.safe_regex import when_used

@@ -14,8 +14,8 @@ from itertools import count
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
+from collectors.redaction.settings.hosts_and_accounts import parties_in
 from collectors.redaction.settings.keywords import is_listed
-from collectors.redaction.settings.named_parties import parties_in
 from collectors.redaction.user_names import accounts_in
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, text_finder

@@ -7,8 +7,8 @@ Pacemaker's own attributes call them.  Of what only looks like one (`token: 3000
 
 from functools import lru_cache
 
-from ha_report.files.private_words import looks_generated
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import looks_generated
 
 # Letters of a name, without separators and in lower case.
 SECRET = when_used(

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from collectors.redaction.no_values import is_no_value
+from collectors.redaction.false_positives import is_no_value
 from ha_report.files.safe_regex import when_used
 
 MOST = 4096  # bytes of a value; behind them it is none
@@ -16,7 +16,7 @@ NEAR = 400  # bytes before a value, in which a quote may be open
 NEAR_PAIR = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
 
 
-class Value(NamedTuple):
+class ValueSpan(NamedTuple):
     """The place of a value, and whether the syntax proves that it is one."""
 
     begin: int
@@ -130,14 +130,14 @@ IN_CALLS = when_used(rb"""\w\(["']$""")
 IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 
-def of_name(text: bytes, begin: int, end: int) -> list[Value]:
+def of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values of the name from `begin` to `end`."""
     if is_no_value(text, begin, end):
         return []
     return [_within_quotes(text, value) for value in _of_name(text, begin, end)]
 
 
-def _within_quotes(text: bytes, value: Value) -> Value:
+def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
     """Return the value as far as the quotes go in which it begins: -H 'X-Auth-Token: x' https://y."""
     content = text[value.begin : value.end]
     if b'"' not in content and b"'" not in content:
@@ -154,7 +154,7 @@ def _within_quotes(text: bytes, value: Value) -> Value:
     return value
 
 
-def _of_name(text: bytes, begin: int, end: int) -> list[Value]:
+def _of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values behind the name, or before it."""
     before = text[max(0, begin - 160) : begin]
     if NAMED.search(before) and (found := _of_pair(text, begin, end)):
@@ -199,21 +199,21 @@ def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
         yield SET_TO
 
 
-def of_word(text: bytes, begin: int) -> list[Value]:
+def of_word(text: bytes, begin: int) -> list[ValueSpan]:
     """Return the value that begins at `begin`: quoted, or one word."""
     for pattern, group in ((ESCAPED_QUOTES, "value"), (DOUBLED, 1), (DOUBLE, 1), (SINGLE, 1)):
         found = pattern.match(text, begin)
         if found and not _goes_on(text, found.end()):
-            return [Value(*found.span(group), sure=True)]
+            return [ValueSpan(*found.span(group), sure=True)]
     if unclosed := UNCLOSED.match(text, begin):
-        return [Value(*unclosed.span("value"), sure=True)]
+        return [ValueSpan(*unclosed.span("value"), sure=True)]
     word = WORD.match(text, begin)
     if not word:
         return []
     end = word.end()
     while end > begin and (opening := PAIRS.get(text[end - 1 : end])) and opening not in text[begin:end]:
         end -= 1
-    return [Value(begin, end, sure=False)]
+    return [ValueSpan(begin, end, sure=False)]
 
 
 def _goes_on(text: bytes, end: int) -> bool:
@@ -221,27 +221,27 @@ def _goes_on(text: bytes, end: int) -> bool:
     return bool(re.match(rb"""[\w"'$\\]""", text[end : end + 1]))
 
 
-def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Value]:
+def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
     """Return the values behind a separator."""
     begin, begins_line = separator.end(), _line_begins(before)
     if separator["close"] and (next_line := NEXT_LINE.match(text, begin)):
         return of_word(text, next_line.end())
     first = text[begin : begin + 1]
     if whole := (BRACES if first == b"{" else BRACKETS).match(text, begin):
-        return [Value(*whole.span(1), sure=True)]
+        return [ValueSpan(*whole.span(1), sure=True)]
     if first == b"{":
         end = text.find(b"}", begin, begin + MOST)
-        return [Value(*match.span(1), sure=True) for match in MEMBER.finditer(text, begin, max(begin, end))]
+        return [ValueSpan(*match.span(1), sure=True) for match in MEMBER.finditer(text, begin, max(begin, end))]
     if block := BLOCK.match(text, begin):
         return [_stripped(text, *block.span("value"))] if begins_line else []
     if first == b"[":
-        return [Value(*match.span(1), sure=True) for match in DOUBLE.finditer(text, begin, _line_end(text, begin))]
+        return [ValueSpan(*match.span(1), sure=True) for match in DOUBLE.finditer(text, begin, _line_end(text, begin))]
     spaced = begins_line and separator["space"] and first not in (b'"', b"'")
     if spaced and (line := LINE.match(text, begin)):
         if b" " in line[0] and RESULT.search(before + text[separator.start() - 4 : separator.start()]):
             return []
         kept = COMMENT.sub(b"", line[0])
-        return [Value(begin, begin + len(kept), sure=True)]
+        return [ValueSpan(begin, begin + len(kept), sure=True)]
     if NOT_A_SETTING.search(before) and separator["sign"] == b":" and not separator["close"]:
         return []
     sure = bool(separator["sign"] != b":" or separator["close"] or begins_line)
@@ -249,26 +249,26 @@ def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Valu
     return words + _rest_of_quotes(text, before, separator)
 
 
-def _rest_of_quotes(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Value]:
+def _rest_of_quotes(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
     """Return the value of "name=two words", as pcs and systemd quote it; "NAME=value program" is a command of a shell."""
     rest = QUOTED_WORDS.match(text, separator.start())
     if not rest or before[-1:] != rest["quote"]:
         return []
     is_variable = text[separator.start() - 1 : separator.start()].isupper() and b"Environment=" not in before
-    return [] if is_variable else [Value(*rest.span("value"), sure=True)]
+    return [] if is_variable else [ValueSpan(*rest.span("value"), sure=True)]
 
 
-def _of_pair(text: bytes, begin: int, end: int) -> list[Value]:
+def _of_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the value of the pair that has this name, also where another of its members has a bracket."""
     if found := _value_in_pair(text, begin, end):
         return found
     first = max(0, begin - NEAR_PAIR)
     near = MEMBER_VALUE.sub(lambda member: member[0].translate(BRACKETS_AS_LETTERS), text[first : end + NEAR_PAIR])
     values = _value_in_pair(near, begin - first, end - first)
-    return [Value(first + value.begin, first + value.end, sure=True) for value in values]
+    return [ValueSpan(first + value.begin, first + value.end, sure=True) for value in values]
 
 
-def _value_in_pair(text: bytes, begin: int, end: int) -> list[Value]:
+def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     found = VALUE_BEHIND.match(text, end)
     if not found:
         start = max(0, begin - MOST)
@@ -279,17 +279,17 @@ def _value_in_pair(text: bytes, begin: int, end: int) -> list[Value]:
         found = VALUE_BEFORE.search(text, opening, begin)
     if not found:
         return []
-    return [Value(*found.span(group), sure=True) for group in QUOTED if found[group] is not None]
+    return [ValueSpan(*found.span(group), sure=True) for group in QUOTED if found[group] is not None]
 
 
-def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[Value]:
+def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[ValueSpan]:
     """Return the value of `name value`, as drbd.conf, snmpd.conf, netrc and SQL have it, and of `name is value`."""
     statement = STATEMENT.match(text, end)
     if statement and not statement["value"].isalpha():
-        return [Value(*statement.span("value"), sure=False)]
+        return [ValueSpan(*statement.span("value"), sure=False)]
     if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
         group = "value" if rest["value"] else "below"
-        return [Value(*rest.span(group), sure=b";" in text[rest.end(group) : rest.end()])]
+        return [ValueSpan(*rest.span(group), sure=b";" in text[rest.end(group) : rest.end()])]
     if BEFORE_SECRET.search(before) and (word := _odd_word(text, end)):
         return [word]
     found = DIRECTIVE.match(text, end)
@@ -299,14 +299,14 @@ def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[Val
     ends = ENDS.match(text, found.end(group)) is not None
     alone = _line_begins(before) or AFTER_LOGIN.search(before) or PARAMETER.search(before)
     if alone or ends or (group != "bare" and (QUOTED_AFTER.search(before) or b"passw" in name.lower())):
-        return [Value(*found.span(group), sure=group != "bare" or ends)]
+        return [ValueSpan(*found.span(group), sure=group != "bare" or ends)]
     return []
 
 
-def _odd_word(text: bytes, begin: int) -> Value | None:
+def _odd_word(text: bytes, begin: int) -> ValueSpan | None:
     """Return the word after a name in a sentence, if it has digits or signs as passwords do."""
     found = ODD_WORD.match(text, begin)
-    return Value(*found.span(1), sure=False) if found else None
+    return ValueSpan(*found.span(1), sure=False) if found else None
 
 
 def _line_begins(before: bytes) -> bool:
@@ -324,8 +324,8 @@ def _line_end(text: bytes, begin: int) -> int:
     return end if end >= 0 else min(len(text), begin + MOST)
 
 
-def _stripped(text: bytes, begin: int, end: int) -> Value:
+def _stripped(text: bytes, begin: int, end: int) -> ValueSpan:
     """Return the value without the white space around it."""
     value = text[begin:end]
     begin += len(value) - len(value.lstrip())
-    return Value(begin, begin + len(value.strip()), sure=True)
+    return ValueSpan(begin, begin + len(value.strip()), sure=True)

@@ -5,9 +5,9 @@ from difflib import get_close_matches
 from itertools import accumulate, takewhile
 
 from ha_report.errors import UserError
-from ha_report.files.bundle import some_of
+from ha_report.files.bundle_format import some_of
 from ha_report.files.safe_regex import when_used
-from reports.control_characters import visible
+from reports.text.control_characters import visible
 
 ROOM = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines
 LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: where it is asked for, and in a list

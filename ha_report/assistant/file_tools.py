@@ -9,7 +9,7 @@ from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.text_file import TextFile
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.grouping import grouped
-from reports.formatting import count_text
+from reports.text.formatting import count_text
 
 MOST_COMPARED = 5000  # lines: the time for a comparison can grow with their square
 _SCHEDULER_INPUT = when_used(r"(?:^|/)pe-(?:input|warn|error)-\d+")

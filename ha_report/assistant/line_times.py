@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta, timezone
 from functools import cached_property, lru_cache
 
-from ha_report.assistant.text_file import Page, TextFile
+from ha_report.assistant.text_file import TextFile, TextPage
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Window
-from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of
+from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.times import SECOND, instant, microseconds
 
 MOST_CONTINUED = 30  # lines without a time that belong to the line before them, as those of a stack trace do
@@ -59,7 +59,7 @@ class LineTimes:
                 return time_us
         return None
 
-    def pages(self, period: Window) -> Iterator[Page]:
+    def pages(self, period: Window) -> Iterator[TextPage]:
         """Yield the pages that may have lines of a period."""
         if len(self._file.pages) <= _FEW_PAGES:
             yield from self._file.pages
@@ -114,7 +114,7 @@ def _head(line: str) -> str:
     return _JOINED.sub(r"\1 ", head) if "/" in head else head
 
 
-def _moment(stamp: Stamp, year: int | None, near: datetime) -> int | None:
+def _moment(stamp: PartialTimestamp, year: int | None, near: datetime) -> int | None:
     """Return a written time; what it lacks is chosen so that it is closest to `near`.  None if there is no such day."""
     midnight = near.replace(hour=0, minute=0, second=0, microsecond=0)
     days = [] if stamp.day else [midnight + timedelta(days=step) for step in (-1, 0, 1)]

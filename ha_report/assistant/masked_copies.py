@@ -15,9 +15,9 @@ from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
 from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
 from ha_report.files.compression import DAMAGE, is_compressed, opened
 from ha_report.files.destination import new_private
-from ha_report.incident.model import InputFile
-from parsers.bundle_file import OWN_REPORT, recognise_file
-from parsers.bundles import FoundFile
+from ha_report.incident.model.core import InputFile
+from parsers.file_kinds import OWN_REPORT, recognise_file
+from parsers.source_files import FoundFile
 
 
 class LineKeepingRedactor(Redactor):

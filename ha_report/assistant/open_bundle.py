@@ -10,7 +10,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.redaction.clean_bundle import Cleaning
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.assistant.answers import BadArgument, cut, unknown
@@ -18,7 +18,7 @@ from ha_report.assistant.line_times import LineTimes
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
 from ha_report.assistant.text_file import TextFile
 from ha_report.files.destination import temporary_folder
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, Window
 from ha_report.incident.lines.service_logs import COLLECTED
 from ha_report.masking.input_paths import short_names, shortener
@@ -30,12 +30,12 @@ _LATER = 3600 * SECOND  # a time of day up to so long after the end of the logs 
 _LONGEST_ARGUMENT = 200  # characters of a time or of a pattern for names
 
 
-class Reading(NamedTuple):
+class BundleOptions(NamedTuple):
     """How bundles are read and masked."""
 
     zone: tzinfo | None = None
     cluster: str | None = None
-    limits: Limits | None = None
+    limits: UnpackLimits | None = None
     secrets: Sequence[str] = ()  # more names of secrets
     pseudonyms: Pseudonyms | None = None
 
@@ -123,7 +123,7 @@ class OpenBundle:
 
 
 @contextmanager
-def open_bundle(sources: Sequence[str], reading: Reading) -> Iterator[OpenBundle]:
+def open_bundle(sources: Sequence[str], reading: BundleOptions) -> Iterator[OpenBundle]:
     """Give the bundle that `sources` are; its copies are removed when the context ends.  Raises UserError."""
     roots: list[tuple[Path, str]] = []
     with (
@@ -135,7 +135,7 @@ def open_bundle(sources: Sequence[str], reading: Reading) -> Iterator[OpenBundle
     ):  # fmt: skip
         redactor = LineKeepingRedactor(reading.secrets, is_stored=False)
         mask = Mask(incident, pseudonyms=reading.pseudonyms, redactor=redactor)
-        cleaning = Cleaning(redactor, reading.pseudonyms, folder, reading.limits or Limits())
+        cleaning = Cleaning(redactor, reading.pseudonyms, folder, reading.limits or UnpackLimits())
         files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaning)
         logs = _logs(incident, files)
         short = shortener(short_names(sources))

@@ -1,9 +1,9 @@
 """Recognises a message that several logs of a node have, as syslog, the journal and pacemaker.log often do."""
 
 from ha_report.assistant.text_file import TextFile
-from ha_report.incident.model import LineFields
+from ha_report.incident.model.core import LineFields
 from ha_report.times import SECOND
-from parsers.logs.statements import DAEMONS
+from parsers.logs.unknown_errors import DAEMONS
 
 
 class Repeats:

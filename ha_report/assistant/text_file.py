@@ -13,7 +13,7 @@ PAGE = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
 
 
-class Page(NamedTuple):
+class TextPage(NamedTuple):
     """Some lines of a file."""
 
     path: Path
@@ -41,7 +41,7 @@ class TextFile:
     name: str
     node: str | None = None
     format: str | None = None
-    pages: Sequence[Page] = ()
+    pages: Sequence[TextPage] = ()
     remarks: list[str] = field(default_factory=list)  # how its text differs from the file, or why it has none
     line_map: LineMap | None = None  # of a text that was restored from a mail, an export or the like
     same_as: "TextFile | None" = None  # the file to which it is a link
@@ -74,11 +74,11 @@ class TextFile:
 
 
 @lru_cache(maxsize=32)
-def _lines_of(page: Page) -> list[str]:
+def _lines_of(page: TextPage) -> list[str]:
     return page.text().decode("utf-8", "replace").split("\n")
 
 
-def pages_of(path: Path) -> Iterator[Page]:
+def pages_of(path: Path) -> Iterator[TextPage]:
     """Yield the pages of a plain file; what a line has beyond LONGEST_LINE lies between two pages."""
     first, begin = 1, 0
     with path.open("rb") as file:
@@ -86,12 +86,12 @@ def pages_of(path: Path) -> Iterator[Page]:
             rest = b"\n" if text.endswith(b"\n") else file.readline(LONGEST_LINE)
             text += b"" if text.endswith(b"\n") else rest
             length = text.count(b"\n") + (not text.endswith(b"\n"))
-            yield Page(path, begin, len(text), first, length)
+            yield TextPage(path, begin, len(text), first, length)
             while rest and not rest.endswith(b"\n"):
                 rest = file.readline(LONGEST_LINE)
             first, begin = first + length, file.tell()
 
 
-def has_cut_lines(pages: Sequence[Page]) -> bool:
+def has_cut_lines(pages: Sequence[TextPage]) -> bool:
     """Return whether the pages lack the end of a very long line."""
     return bool(pages) and sum(page.size for page in pages) < pages[0].path.stat().st_size

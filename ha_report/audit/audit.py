@@ -5,18 +5,18 @@ from datetime import datetime
 from functools import reduce
 
 from ha_report import __version__
-from ha_report.audit.accepted import Deviation, with_acceptance
+from ha_report.audit.accepted_deviations import Deviation, with_acceptance
 from ha_report.audit.coverage import coverage_notes, cut_files, differences_of, records_needs, untested_takeovers
-from ha_report.audit.margins import margins_of
-from ha_report.audit.problems import Kind
+from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
+from ha_report.audit.timeout_margins import margins_of
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
-from ha_report.incident.audit_result import Audit, Problem, Trial
-from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.results.audit import Audit, Problem, Trial
+from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
 from ha_report.times import local_zone, utc
 from ha_report.translation import Phrase
 
@@ -52,7 +52,7 @@ _OF_ONE_PARAMETER = (
 
 def names_of_checks() -> set[str]:
     """Return all names by which a site can accept a problem."""
-    return {kind.value for kind in Kind} | {check for subject in SUBJECTS for check in checks_in(subject)}
+    return {kind.value for kind in ProblemKind} | {check for subject in SUBJECTS for check in checks_in(subject)}
 
 
 def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: Sequence[Trial] = ()) -> Audit:
@@ -60,7 +60,7 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
     rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
     found = [*rehearsal.problems, *(_problem(fault) for fault in faults if not _is_shown(fault, rehearsal.problems))]
-    found.sort(key=lambda problem: list(Level).index(problem.level))
+    found.sort(key=lambda problem: list(CheckLevel).index(problem.level))
     today = datetime.now(local_zone()).date()
     problems, notes = with_acceptance(in_original_lines(found, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
     untested = sorted({resource for resource, _ in untested_takeovers(incident)})
@@ -89,7 +89,7 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
 def _problem(fault: CheckResult) -> Problem:
     return Problem(
         fault.id,
-        fault.level or Level.ADVICE,
+        fault.level or CheckLevel.ADVICE,
         fault.sentence,
         fault.why,
         (fault.resource,) if fault.resource else (),
@@ -139,7 +139,7 @@ def _is_shown(fault: CheckResult, problems: Sequence[Problem]) -> bool:
     """Return whether the rehearsal reports the fault of a check, and as no less severe."""
     if fault.id == "free-space":  # of a node, so the same line of df tells that it is the same fault
         return any(line in problem.proof for problem in problems for line in fault.proof)
-    levels, kinds = [*Level, None], _ALSO_REHEARSED.get(fault.id, ())
+    levels, kinds = [*CheckLevel, None], _ALSO_REHEARSED.get(fault.id, ())
     return any(
         kind in kinds and fault.resource in (None, resource) and fault.node in (None, node, *problem.nodes)
         for problem in (problems if kinds else ())

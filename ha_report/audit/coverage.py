@@ -3,20 +3,20 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.checks.cluster import services
+from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, runs_elsewhere
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
-from ha_report.diagnosis.investigation.faults.spare import spare_faults
-from ha_report.diagnosis.investigation.faults.spare_comparison import SpareComparison
-from ha_report.diagnosis.investigation.faults.spare_contents import other_releases
-from ha_report.diagnosis.investigation.faults.start import inquiry_into, runs_elsewhere
+from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
+from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
+from ha_report.diagnosis.investigation.faults.spares.file_contents import other_releases
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
-from ha_report.incident.phrases import listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 # The agents that needs.sh passes over, as they run no service.

@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator
 
-from ha_report.audit.cause import Cause, in_cib
-from ha_report.audit.play import Played
-from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
+from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
+from ha_report.audit.simulate_failure import Played
 from ha_report.diagnosis.reason_chain.attribute_agents import OF_CONNECTIVITY, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import followed
-from ha_report.incident.audit_result import Ending, Fate
-from ha_report.incident.configuration_lookups import agent_type, primitives_in
+from ha_report.diagnosis.why.remedies import is_after_failure, remedies
+from ha_report.incident.cluster_config.lookups import agent_type, primitives_in
 from ha_report.incident.incident import Incident
-from ha_report.placement.cluster_model import Moment
+from ha_report.incident.results.audit import Fate, ServiceOutcome
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, links_of, without_dependencies
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
 from ha_report.translation import Phrase
 
 # The agent can set a promotion score at any time, and what is not explained is not proven.
@@ -23,30 +23,32 @@ _UNCERTAIN = ("no-promotion-score", "unexplained", "node-pending", "waits-for-no
 _PREFERENCES = ("apart", "avoids", "equal", "near", "prefers", "score", "stickiness")
 _MINOR = (*_PREFERENCES, "clone-max", "clone-node-max", "promoted-max", "unexplained")
 _PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node", "anti-colocation")
-_ONLY_NODE = Cause("only-node", Phrase("The cluster has no other node."))
+_ONLY_NODE = FailoverObstacle("only-node", Phrase("The cluster has no other node."))
 _OF_LOST_NODES = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
 
 
-class Explanation:
+class ScenarioExplainer:
     """Explains the end of one failure, which happened on `node`."""
 
     def __init__(self, incident: Incident, file: str, played: Played, node: str) -> None:
         self._incident, self._file, self._played, self._node = incident, file, played, node
         self._explainer = Explainer(played.after)
 
-    def causes(self, fate: Fate, first_stopped: str | None) -> list[Cause]:
+    def causes(self, fate: Fate, first_stopped: str | None) -> list[FailoverObstacle]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
         moment = self._played.after.moment
         containers = {node.name for node in moment.nodes if node.is_in_bundle}
         answers = [row for row in self._explainer.answers(first_stopped or fate.service) if row.node not in containers]
-        if fate.ending is Ending.UNPROMOTED:
+        if fate.ending is ServiceOutcome.UNPROMOTED:
             answers = [answer for answer in answers if answer.verdict is NodeVerdict.RUNS]
         found = [cause for answer in answers for cause in self._of_answer(answer)]
         found = [*self._played.failed.get(fate.service, ()), *found]
         distinct = list({str(cause.sentence): cause for cause in found}.values())
         causes = [cause for cause in distinct if cause.kind not in _MINOR]
         if not causes:
-            is_alone = all(answer.node == self._node for answer in answers) and fate.ending is not Ending.UNPROMOTED
+            is_alone = (
+                all(answer.node == self._node for answer in answers) and fate.ending is not ServiceOutcome.UNPROMOTED
+            )
             return [_ONLY_NODE] if is_alone else [cause._replace(is_certain=False) for cause in distinct]
         if not all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
             return causes
@@ -58,7 +60,7 @@ class Explanation:
         members = primitives_in(self._incident, service)
         return members if len(members) == 1 else []
 
-    def _of_answer(self, answer: Answer) -> Iterator[Cause]:
+    def _of_answer(self, answer: PlacementAnswer) -> Iterator[FailoverObstacle]:
         """Yield all that has to change on a node; on that of the failure, only what holds for all nodes."""
         last = [leaf for reason in answer.reasons for leaf in without_dependencies(reason)]
         if answer.node == self._node:
@@ -67,7 +69,7 @@ class Explanation:
         for reason in direct or (last if answer.node != self._node else ()):
             yield from self._of_reason(reason)
 
-    def _of_reason(self, reason: Reason) -> Iterator[Cause]:
+    def _of_reason(self, reason: Reason) -> Iterator[FailoverObstacle]:
         if reason.kind in _OF_LOST_NODES and (reason.node == self._node or reason.kind == "guest-offline"):
             return
         if is_after_failure(reason) and not reason.line:  # one that the rehearsal added
@@ -77,7 +79,7 @@ class Explanation:
         cause = _cause(self._incident, self._file, reason)
         yield self._by_attribute(cause, reason) if reason.kind == "location" else cause
 
-    def _by_attribute(self, cause: Cause, reason: Reason) -> Cause:
+    def _by_attribute(self, cause: FailoverObstacle, reason: Reason) -> FailoverObstacle:
         """Return a ban as what it is if its rule follows an attribute of the node: that may be a state, and no decision."""
         attribute = next((each for each in reason.because if each.kind == "node-attribute"), None)
         if attribute is None:
@@ -95,14 +97,14 @@ class Explanation:
         )
 
 
-def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
+def absent_nodes(incident: Incident, file: str, moment: ClusterModel) -> list[FailoverObstacle]:
     """Return why a cluster has only one node online."""
     absent = (node for node in moment.nodes if not node.is_remote and (node.unclean or not node.online))
     causes = [_cause(incident, file, next(node_reasons(moment, node))) for node in absent]
     return causes or [_ONLY_NODE]
 
 
-def _cause(incident: Incident, file: str, reason: Reason) -> Cause:
+def _cause(incident: Incident, file: str, reason: Reason) -> FailoverObstacle:
     sentence, is_certain = Phrase("{sentence}.", sentence=reason.text), reason.kind not in _UNCERTAIN
     lines, fix = in_cib(file, reason.line), remedies(incident, reason)
-    return Cause(reason.kind, sentence, lines, fix, is_certain, reason.resource, reason.node)
+    return FailoverObstacle(reason.kind, sentence, lines, fix, is_certain, reason.resource, reason.node)

@@ -7,10 +7,10 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.audit.cause import Cause, in_cib
-from ha_report.audit.last_proof import last_proof_of_device
-from ha_report.audit.stage import Stage
-from ha_report.audit.trials import refusal
+from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
+from ha_report.audit.fence_trial_plan import refusal
+from ha_report.audit.last_success import last_proof_of_device
+from ha_report.audit.simulated_cluster import Stage
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -22,13 +22,13 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import allowed_nodes
 from ha_report.diagnosis.checks.fencing import HOST_LISTS, NO_SWITCHES, resets_itself, wrong_targets
-from ha_report.incident.audit_result import Answer, Holds, Precondition, Trial
-from ha_report.incident.cib_tree import Element
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import listed_hosts
 from ha_report.incident.nodes.node_lookups import agent_on
-from ha_report.incident.phrases import listed
+from ha_report.incident.results.audit import FenceTrialResult, Holds, Precondition, Trial
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
@@ -48,12 +48,12 @@ class Device(NamedTuple):
 
     name: str
     covers: bool | None  # None: the cluster asks the device
-    fault: Cause | None
-    hosts: Cause | None = None  # of one that does not cover the node: the list that lacks it
+    fault: FailoverObstacle | None
+    hosts: FailoverObstacle | None = None  # of one that does not cover the node: the list that lacks it
     has_answered: bool = False  # when it was asked for the node's power state
 
 
-class Fencing:
+class FencingSetup:
     """The fence devices of a cluster."""
 
     def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial] = ()) -> None:
@@ -61,7 +61,7 @@ class Fencing:
         parts = (part for top in stage.moment.resources for part in top.walk())
         self._devices = {shown_name(part): part for part in parts if part.is_fence_device and not part.removed}
 
-    def after_loss(self, lost: Node) -> tuple[Precondition, list[Cause]]:
+    def after_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._stage.moment.options, "fencing-enabled"):
             return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
@@ -91,7 +91,9 @@ class Fencing:
         words = {"device": level[0].name, "agent": elements[0].attrib["type"]}
         sentence = Phrase("{device} uses {agent}, which cannot fence a node that hangs or has lost power.", **words)
         fix = tuple(add_fence_devices(self._incident))
-        cause = Cause("no-switch", sentence, in_cib(self._file, elements[0].line), fix, resource=level[0].name)
+        cause = FailoverObstacle(
+            "no-switch", sentence, in_cib(self._file, elements[0].line), fix, resource=level[0].name
+        )
         return [device._replace(fault=cause) for device in level]
 
     def _by(self, level: list[Device], lost: Node) -> Precondition:
@@ -123,7 +125,7 @@ class Fencing:
             "A fencing level of {node} names {device}, which is not configured.", node=lost.name, device=name
         )
         fix = (Phrase("Correct the fencing level {id}.", id=level.attrib.get("id", "")),)
-        return Device(name, None, Cause("unknown-device", sentence, in_cib(self._file, level.line), fix))
+        return Device(name, None, FailoverObstacle("unknown-device", sentence, in_cib(self._file, level.line), fix))
 
     def _device(self, name: str, lost: Node, survivors: list[Node]) -> Device:
         device = self._devices[name]
@@ -140,10 +142,10 @@ class Fencing:
         fault = next(self._faults(name, lost, survivors), None) or refusal(
             self._incident, answers, is_listed=bool(covers)
         )
-        has_answered = bool(answers) and all(trial.answer is Answer.ON for trial in answers)
+        has_answered = bool(answers) and all(trial.answer is FenceTrialResult.ON for trial in answers)
         return Device(name, covers or has_answered or None, fault, has_answered=has_answered)
 
-    def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> Cause:
+    def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> FailoverObstacle:
         lines = in_cib(self._file, *(line_of(parameters[parameter]) for parameter in lists))
         fix: tuple[str, ...] = ()
         if lists == ["pcmk_host_list"] and len(self._devices) == 1:
@@ -152,16 +154,16 @@ class Fencing:
                 Phrase("If {device} can switch {node}, add the node to its list:", device=name, node=lost.name),
                 *set_parameter(self._incident, name, "pcmk_host_list", value),
             )
-        return Cause("hosts", "", lines, fix)
+        return FailoverObstacle("hosts", "", lines, fix)
 
-    def _faults(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[Cause]:
+    def _faults(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[FailoverObstacle]:
         """Yield why no surviving node can use a device, the certain reasons first."""
         device, incident = self._devices[name], self._incident
         if target_role(device) == Role.STOPPED:
             sentence = Phrase("The fence device {device} is disabled (target-role=Stopped).", device=name)
             fix = Phrase("Enable the device:"), enable_fence_device(incident, name)
             lines = in_cib(self._file, line_of(device.meta.get("target-role")))
-            yield Cause("device-disabled", sentence, lines, fix, resource=name)
+            yield FailoverObstacle("device-disabled", sentence, lines, fix, resource=name)
         allowed = [node for node in survivors if node.name in allowed_nodes(incident, device)]
         if not allowed:
             sentence = Phrase(
@@ -171,7 +173,7 @@ class Fencing:
                 self._file, *(found.line for node in survivors for _, found, _ in locations_of(device, node))
             )
             fix = Phrase("Allow the device on the other nodes. See its constraints:"), constraints_of(incident, name)
-            yield Cause("device-banned", sentence, lines, fix, resource=name)
+            yield FailoverObstacle("device-banned", sentence, lines, fix, resource=name)
             return
         yield from self._not_installed(name, allowed)
         counts = [fail_count(self._stage.moment, device, node) for node in allowed]
@@ -180,9 +182,9 @@ class Fencing:
             sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)
             lines = in_cib(self._file, *(count.line for count in counts))
             steps = tuple(try_fence_device(incident, name, lost.name))
-            yield Cause("device-failed", sentence, lines, steps, is_certain=False, resource=name)
+            yield FailoverObstacle("device-failed", sentence, lines, steps, is_certain=False, resource=name)
 
-    def _not_installed(self, name: str, nodes: list[Node]) -> Iterator[Cause]:
+    def _not_installed(self, name: str, nodes: list[Node]) -> Iterator[FailoverObstacle]:
         program = self._devices[name].element.attrib.get("type", "")
         rows = [agent_on(self._incident, node.name, f"stonith:{program}") for node in nodes]
         if all(row is not None and not row.installed for row in rows):
@@ -192,9 +194,9 @@ class Fencing:
                 Phrase("Install {agent} on {node}. It must then be listed here:", agent=program, node=names),
                 installed_fence_agents(self._incident).on(nodes[0].name),
             )
-            yield Cause("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
+            yield FailoverObstacle("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
 
-    def _uncovered(self, lost: Node, devices: list[Device]) -> Cause:
+    def _uncovered(self, lost: Node, devices: list[Device]) -> FailoverObstacle:
         lists = [device.hosts for device in devices if device.hosts]
         fix = [step for hosts in lists for step in hosts.fix]
         if not fix and lists:
@@ -204,7 +206,7 @@ class Fencing:
                 ),
                 show_resource(self._incident, devices[0].name),
             ]
-        return Cause(
+        return FailoverObstacle(
             "no-device",
             Phrase("No fence device is configured for {node}.", node=lost.name),
             tuple(source for hosts in lists for source in hosts.sources),

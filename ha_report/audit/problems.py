@@ -5,25 +5,25 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.audit.cause import Cause
+from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.incident.audit_result import Ending, Fate, Problem, Scenario, worst
-from ha_report.incident.check_result import Level
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
-from ha_report.incident.phrases import listed, some
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.results.audit import Fate, Problem, Scenario, ServiceOutcome, worst
+from ha_report.incident.results.check_result import CheckLevel
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.translation import Phrase
 
 _MOST_CAUSES, _MOST_LINES = 10, 12
-_DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED, Ending.WAITS)
+_DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED, ServiceOutcome.WAITS)
 # Obstacles for which the source of the agent, or Pacemaker, gives the result.
 _WITH_KNOWN_RESULT = ("no-interface", "no-segment", "interface-down", "no-agent")
 _AFTER_START = ("no-carrier", "other-mtu", "firewall", "other-content", "other-setting", "expired", "no-route")
 _RESULTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
 
 
-class Kind(Enum):
+class ProblemKind(Enum):
     """What goes wrong; the values are the names by which a site accepts it."""
 
     QUORUM = "failover-quorum"
@@ -33,28 +33,28 @@ class Kind(Enum):
     NO_RECOVERY = "failover-no-recovery"
 
 
-class Trouble(NamedTuple):
+class ServiceProblem(NamedTuple):
     """What goes wrong for one service in one scenario."""
 
-    kind: Kind
+    kind: ProblemKind
     fate: Fate | None  # None: the cluster itself has it
-    causes: tuple[Cause, ...]
+    causes: tuple[FailoverObstacle, ...]
 
     @property
-    def level(self) -> Level:
+    def level(self) -> CheckLevel:
         """It will fail if a service is down afterwards, for causes that are all certain."""
         if self.causes and all(cause.is_intended for cause in self.causes):
-            return Level.ADVICE
+            return CheckLevel.ADVICE
         is_down = self.fate is not None and self.fate.ending in _DOWN
         is_certain = bool(self.causes) and all(cause.is_certain for cause in self.causes)
-        return Level.WILL_FAIL if is_down and is_certain else Level.AT_RISK
+        return CheckLevel.WILL_FAIL if is_down and is_certain else CheckLevel.AT_RISK
 
 
 class ScenarioOutcome(NamedTuple):
     """A scenario with its troubles."""
 
     scenario: Scenario
-    troubles: tuple[Trouble, ...]
+    troubles: tuple[ServiceProblem, ...]
 
 
 @dataclass
@@ -62,7 +62,7 @@ class _Draft:
     """The troubles of one scenario that have the same causes, and the other scenarios that show them."""
 
     scenario: Scenario
-    troubles: list[Trouble]
+    troubles: list[ServiceProblem]
     nodes: list[str] = field(default_factory=list)  # whose loss does the same
     scenarios: list[int] = field(default_factory=list)
 
@@ -84,11 +84,11 @@ def with_problems(
             key = _key(alike[0]), tuple(draft.services), scenario.resources
             if scenario.resources and pairs and all(pair in by_cause for pair in pairs):
                 draft = by_cause[pairs[0]]  # it only shows again what is reported already
-            elif alike[0].kind is Kind.FENCING:  # one device can serve many nodes
-                draft = drafts.setdefault((Kind.FENCING, _key(alike[0])[-1]), _Draft(scenario, []))
+            elif alike[0].kind is ProblemKind.FENCING:  # one device can serve many nodes
+                draft = drafts.setdefault((ProblemKind.FENCING, _key(alike[0])[-1]), _Draft(scenario, []))
                 draft.troubles = sorted([*draft.troubles, *alike], key=lambda trouble: trouble.fate is None)
                 draft.nodes.append(scenario.node)
-            elif alike[0].kind is Kind.NO_RECOVERY:  # one setting can hold many resources
+            elif alike[0].kind is ProblemKind.NO_RECOVERY:  # one setting can hold many resources
                 draft = drafts.setdefault(key[0], _Draft(scenario, []))
                 draft.troubles += alike
             else:
@@ -99,19 +99,19 @@ def with_problems(
     return tuple(map(_with_levels, outcomes)), tuple(_problem(incident, draft) for draft in drafts.values())
 
 
-def _key(trouble: Trouble) -> tuple[object, ...]:
+def _key(trouble: ServiceProblem) -> tuple[object, ...]:
     return trouble.kind, trouble.level, frozenset(str(cause.sentence) for cause in trouble.causes)
 
 
-def _by_causes(troubles: Iterable[Trouble]) -> Iterable[list[Trouble]]:
-    found: dict[tuple[object, ...], list[Trouble]] = {}
+def _by_causes(troubles: Iterable[ServiceProblem]) -> Iterable[list[ServiceProblem]]:
+    found: dict[tuple[object, ...], list[ServiceProblem]] = {}
     for trouble in troubles:
         found.setdefault(_key(trouble), []).append(trouble)
     return found.values()
 
 
 def _with_levels(outcome: ScenarioOutcome) -> Scenario:
-    levels: dict[str, list[Level]] = {}
+    levels: dict[str, list[CheckLevel]] = {}
     for trouble in outcome.troubles:
         levels.setdefault(trouble.fate.service if trouble.fate else "", []).append(trouble.level)
     fates = tuple(fate._replace(level=worst(levels.get(fate.service, ()))) for fate in outcome.scenario.fates)
@@ -142,7 +142,7 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
     )
 
 
-def _told(cause: Cause) -> str:
+def _told(cause: FailoverObstacle) -> str:
     words = {"resource": cause.resource, "node": cause.node}
     if cause.rc is None or cause.kind not in _WITH_KNOWN_RESULT:
         return cause.sentence
@@ -154,11 +154,11 @@ def _told(cause: Cause) -> str:
 
 def _condition(draft: _Draft) -> str:
     scenario = draft.scenario
-    if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is Kind.NO_RECOVERY:
+    if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is ProblemKind.NO_RECOVERY:
         if len(draft.services) > 1:
             return Phrase("If one of {resources} fails", resources=_all_of(draft.services))
         return Phrase("If {resource} fails on {node}", resource=draft.services[0], node=scenario.node)
-    if scenario.resources and draft.troubles[0].kind is not Kind.NO_RECOVERY:
+    if scenario.resources and draft.troubles[0].kind is not ProblemKind.NO_RECOVERY:
         return Phrase(
             "If {resource} fails and cannot restart on {node}", resource=scenario.resources[0], node=scenario.node
         )
@@ -173,18 +173,18 @@ def _consequence(draft: _Draft) -> str:
     first = draft.troubles[0]
     fates = [trouble.fate for trouble in draft.troubles if trouble.fate]
     names, count = _all_of(draft.services), len(draft.services)
-    if first.kind is Kind.FENCING:
+    if first.kind is ProblemKind.FENCING:
         return _of_fencing(first, names)
-    if first.kind is Kind.NO_RECOVERY:
+    if first.kind is ProblemKind.NO_RECOVERY:
         return Phrase("the cluster does not move it")
-    if first.kind is Kind.QUORUM:
+    if first.kind is ProblemKind.QUORUM:
         return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
-    if first.level is Level.ADVICE:
+    if first.level is CheckLevel.ADVICE:
         return Phrase("{consequence}, as configured", consequence=_down(fates))
     if {cause.kind for cause in first.causes} == {"no-address"}:  # some servers start all the same, out of reach
         nodes = listed(cause.node for cause in first.causes if cause.node)
         return Phrase("{services} will not work on {node}", services=names, node=nodes)
-    is_doubt = first.kind is Kind.START and all(cause.rc is None for cause in first.causes)
+    is_doubt = first.kind is ProblemKind.START and all(cause.rc is None for cause in first.causes)
     if fates[0].ending in _DOWN and not is_doubt:
         return _down(fates)
     failing = listed(cause.node for cause in first.causes if cause.node and cause.rc is not None)
@@ -206,11 +206,11 @@ def _all_of(names: Sequence[str]) -> str:
     return listed(names, most=len(names))
 
 
-def _of_fencing(trouble: Trouble, services: str) -> str:
+def _of_fencing(trouble: ServiceProblem, services: str) -> str:
     if trouble.fate is None:
         is_certain = all(cause.is_certain for cause in trouble.causes)
         return Phrase("it cannot be fenced") if is_certain else Phrase("its fencing may fail")
-    if trouble.level is Level.WILL_FAIL:
+    if trouble.level is CheckLevel.WILL_FAIL:
         return Phrase("it cannot be fenced, and the cluster does not recover {services}", services=services)
     return Phrase("its fencing may fail, and the cluster then does not recover {services}", services=services)
 
@@ -218,10 +218,13 @@ def _of_fencing(trouble: Trouble, services: str) -> str:
 def _down(fates: Sequence[Fate]) -> str:
     """Return what is down: whole services, members of groups, and promoted roles."""
     stopped = [
-        name for fate in fates if fate.ending is not Ending.UNPROMOTED for name in fate.stopped or [fate.service]
+        name
+        for fate in fates
+        if fate.ending is not ServiceOutcome.UNPROMOTED
+        for name in fate.stopped or [fate.service]
     ]
     stopped = list(dict.fromkeys(stopped))
-    unpromoted = [fate.service for fate in fates if fate.ending is Ending.UNPROMOTED]
+    unpromoted = [fate.service for fate in fates if fate.ending is ServiceOutcome.UNPROMOTED]
     parts = []
     if unpromoted:
         names, count = _all_of(unpromoted), len(unpromoted)

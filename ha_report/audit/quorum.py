@@ -6,15 +6,15 @@ Source: `are_we_quorate()` and `calculate_quorum()` in exec/votequorum.c of coro
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.audit.cause import Cause
-from ha_report.audit.stage import Stage
+from ha_report.audit.failover_obstacle import FailoverObstacle
+from ha_report.audit.simulated_cluster import Stage
 from ha_report.diagnosis.advice import QUORUM, start_cluster
-from ha_report.incident.audit_result import Holds, Precondition
-from ha_report.incident.configuration import Member, StackFacts
-from ha_report.incident.configuration_lookups import node_list, stack_facts
+from ha_report.incident.cluster_config.lookups import node_list, stack_facts
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.configuration import Member, StackFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.audit import Holds, Precondition
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
@@ -33,7 +33,7 @@ class Votes(NamedTuple):
     sources: tuple[Source | None, ...]
 
 
-def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondition, list[Cause]]:
+def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
     """Return whether quorum holds after the loss of a node, and why not."""
     if stage.moment.no_quorum_policy == "ignore":
         return Precondition(Holds.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")), []
@@ -60,7 +60,7 @@ def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondi
     absent = [node.name for node in nodes if node not in stage.members]
     tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
     sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _PAIR and not absent else count
-    cause = Cause("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
+    cause = FailoverObstacle("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
     return Precondition(Holds.NO, count), [cause]
 
 

@@ -4,27 +4,27 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.audit.cause import Cause, in_cib
-from ha_report.audit.explanation import Explanation, absent_nodes
-from ha_report.audit.fencing import Fencing
-from ha_report.audit.last_proof import with_last_proof
-from ha_report.audit.parts import Parts
-from ha_report.audit.play import Played, doubts_of, fate_of, play, stopped_members
-from ha_report.audit.problems import Kind, ScenarioOutcome, Trouble, with_problems
+from ha_report.audit.explanation import ScenarioExplainer, absent_nodes
+from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
+from ha_report.audit.fencing import FencingSetup
+from ha_report.audit.last_success import with_last_proof
+from ha_report.audit.problems import ProblemKind, ScenarioOutcome, ServiceProblem, with_problems
 from ha_report.audit.quorum import quorum_after
+from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
-from ha_report.audit.stage import Instance, Stage
-from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service, Trial
+from ha_report.audit.simulate_failure import Played, doubts_of, fate_of, play, stopped_members
+from ha_report.audit.simulated_cluster import Instance, Stage
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.results.audit import AuditedService, Fate, Holds, Rehearsal, Scenario, ServiceOutcome, Trial
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
+from ha_report.placement.cib_at_time import Evaluated, StateFile, latest, latest_configuration, time_of
 from ha_report.placement.model import Node
-from ha_report.placement.moments import Evaluated, StateFile, latest, latest_configuration, time_of
 from ha_report.translation import Phrase
 
-_DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED)
+_DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
 _MOST_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
@@ -53,10 +53,10 @@ def _can_be_lost(node: Node) -> bool:
     return node.online and not node.unclean and not node.is_guest
 
 
-def _service(name: str, instances: list[Instance]) -> Service:
+def _service(name: str, instances: list[Instance]) -> AuditedService:
     served = [instance for instance in instances if not instance.resource.is_connection]
     promoted = {instance.host.name for instance in served if instance.promoted}
-    return Service(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
+    return AuditedService(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
 
 
 def _notes(stage: Stage, state: Evaluated | StateFile, left_out: int) -> Iterator[str]:
@@ -97,8 +97,8 @@ class _Director:
 
     def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial]) -> None:
         self._incident, self._stage, self._file = incident, stage, file
-        self._fencing = Fencing(incident, stage, file, trials)
-        self._parts, self.left_out = Parts(stage), 0
+        self._fencing = FencingSetup(incident, stage, file, trials)
+        self._parts, self.left_out = ResourceComponents(stage), 0
 
     def loss(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
@@ -107,9 +107,9 @@ class _Director:
         fencing, no_fencing = self._fencing.after_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == stage.members:
-            fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
+            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in stage.running.items() if instances]
             causes = tuple(absent_nodes(self._incident, self._file, stage.moment))
-            return _outcome(scenario, fates, [Trouble(Kind.NO_NODE, fate, causes) for fate in fates])
+            return _outcome(scenario, fates, [ServiceProblem(ProblemKind.NO_NODE, fate, causes) for fate in fates])
         if no_quorum:
             return self._without_quorum(scenario, node, no_quorum)
         outcome = self._played(scenario, self._without(node))
@@ -124,36 +124,38 @@ class _Director:
         else:
             for host in self._stage.members:
                 task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
-                failure = what_if.Failure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
+                failure = what_if.SimulatedFailure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
                 root = what_if.with_failure(root, failure)
         return play(self._stage, self._incident, root, partial(self._parts.decide, names))
 
-    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[Cause]) -> ScenarioOutcome:
+    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
         stage = self._stage
         if stage.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
-            fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
+            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in stage.running.items() if instances]
         else:
             played = self._without(node, keeps_quorum=False)
             fates = [*filter(None, (fate_of(stage, self._incident, played, service) for service in played.running))]
         hit = [fate for fate in fates if fate.ending in _DOWN]
-        return _outcome(scenario, fates, [Trouble(Kind.QUORUM, fate, tuple(causes)) for fate in hit])
+        return _outcome(scenario, fates, [ServiceProblem(ProblemKind.QUORUM, fate, tuple(causes)) for fate in hit])
 
-    def _unfenced(self, outcome: ScenarioOutcome, node: Node, causes: list[Cause]) -> ScenarioOutcome:
+    def _unfenced(self, outcome: ScenarioOutcome, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
         """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
         is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is Holds.NO
         fates, troubles = [], list(outcome.troubles)
         for fate in outcome.scenario.fates:
             there = [instance for instance in self._stage.running[fate.service] if instance.host is node]
-            waits = fate.ending is not Ending.CONTINUES and any(instance.resource.needs_fencing for instance in there)
-            fates.append(Fate(fate.service, Ending.WAITS) if waits and is_certain else fate)
-            troubles += [Trouble(Kind.FENCING, fates[-1], tuple(causes))] if waits else []
+            waits = fate.ending is not ServiceOutcome.CONTINUES and any(
+                instance.resource.needs_fencing for instance in there
+            )
+            fates.append(Fate(fate.service, ServiceOutcome.WAITS) if waits and is_certain else fate)
+            troubles += [ServiceProblem(ProblemKind.FENCING, fates[-1], tuple(causes))] if waits else []
         if len(troubles) == len(outcome.troubles):
-            troubles.append(Trouble(Kind.FENCING, None, tuple(causes)))
+            troubles.append(ServiceProblem(ProblemKind.FENCING, None, tuple(causes)))
         return _outcome(outcome.scenario, fates, troubles)
 
     def _played(self, scenario: Scenario, played: Played) -> ScenarioOutcome:
         stage, incident = self._stage, self._incident
-        explanation = Explanation(self._incident, self._file, played, scenario.node)
+        explanation = ScenarioExplainer(self._incident, self._file, played, scenario.node)
         fates = [*filter(None, (fate_of(stage, incident, played, service) for service in played.running))]
         fates, troubles = [with_last_proof(incident, fate) for fate in fates], []
         for fate in fates:
@@ -161,16 +163,20 @@ class _Director:
                 stopped = stopped_members(stage.running[fate.service], played.running[fate.service])
                 causes = explanation.causes(fate, stopped[0] if stopped else None)
                 if stage.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
-                    fates[fates.index(fate)] = Fate(fate.service, Ending.NOT_KNOWN)  # the scores are only assumed
+                    fates[fates.index(fate)] = Fate(
+                        fate.service, ServiceOutcome.NOT_KNOWN
+                    )  # the scores are only assumed
                     continue
-                kind = Kind.START if any(cause.rc is not None for cause in causes) else Kind.NO_NODE
-                troubles.append(Trouble(kind, fate, tuple(causes)))
+                kind = ProblemKind.START if any(cause.rc is not None for cause in causes) else ProblemKind.NO_NODE
+                troubles.append(ServiceProblem(kind, fate, tuple(causes)))
                 others = [cause for cause in played.beside.get(fate.service, ()) if cause not in causes]
             else:
                 if causes := played.failed.get(fate.service, []):
-                    troubles.append(Trouble(Kind.START, fate, tuple(causes)))
+                    troubles.append(ServiceProblem(ProblemKind.START, fate, tuple(causes)))
                 others = [*doubts_of(stage, incident, played, fate.service)]
-            troubles += [Trouble(Kind.START, fate, (cause,)) for cause in others]  # each is a problem of its own
+            troubles += [
+                ServiceProblem(ProblemKind.START, fate, (cause,)) for cause in others
+            ]  # each is a problem of its own
         return _outcome(scenario, fates, troubles)
 
     def resource_failures(self) -> list[ScenarioOutcome]:
@@ -210,7 +216,9 @@ class _Director:
         root, played = self._parts.cib_of(names), None
         for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
             interval_ms = monitor_interval_ms(instance)
-            failure = what_if.Failure(instance.resource, instance.node, "monitor", OcfRc.NOT_RUNNING, interval_ms)
+            failure = what_if.SimulatedFailure(
+                instance.resource, instance.node, "monitor", OcfRc.NOT_RUNNING, interval_ms
+            )
             root = what_if.with_failure(root, failure)
         for (service, instance, reaction), part in batch:
             scenario = Scenario(instance.host.name, (), service, (instance.name,))
@@ -221,9 +229,11 @@ class _Director:
                 yield self._played(scenario, played._replace(running=running))
             else:
                 fate = Fate(service, reaction.ending)
-                cause = Cause(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
+                cause = FailoverObstacle(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
                 yield _outcome(
-                    scenario, [fate], [Trouble(Kind.NO_RECOVERY, fate, (cause,))] if reaction.sentence else []
+                    scenario,
+                    [fate],
+                    [ServiceProblem(ProblemKind.NO_RECOVERY, fate, (cause,))] if reaction.sentence else [],
                 )
 
 
@@ -235,5 +245,5 @@ def _with_alike(outcome: ScenarioOutcome, queue: list[_Failing]) -> ScenarioOutc
     return outcome._replace(scenario=outcome.scenario._replace(resources=tuple(names)))
 
 
-def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[Trouble]) -> ScenarioOutcome:
+def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[ServiceProblem]) -> ScenarioOutcome:
     return ScenarioOutcome(scenario._replace(fates=tuple(fates)), tuple(troubles))

@@ -6,19 +6,19 @@ Source: "Failure Response" and "Operation Properties" in Pacemaker Explained.
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.audit.play import moves_after_failures
-from ha_report.audit.stage import Instance, Stage
+from ha_report.audit.simulate_failure import moves_after_failures
+from ha_report.audit.simulated_cluster import Instance, Stage
 from ha_report.diagnosis.advice import set_default, set_meta, show_resource
-from ha_report.diagnosis.placement_remedies import remedies
-from ha_report.incident.audit_result import Ending
-from ha_report.incident.cib_tree import Element
+from ha_report.diagnosis.why.remedies import remedies
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.incident import Incident
+from ha_report.incident.results.audit import ServiceOutcome
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import boolean, line_of, milliseconds
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import ResourceKind, Role
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
@@ -32,7 +32,7 @@ class Reaction(NamedTuple):
 
     on_fail: OnFail = OnFail.RESTART
     is_critical: bool = True
-    ending: Ending | None = None
+    ending: ServiceOutcome | None = None
     kind: str = ""
     sentence: str = ""
     line: int | None = None
@@ -78,7 +78,7 @@ def _monitor(instance: Instance) -> Element | None:
     return None
 
 
-def reaction_to(incident: Incident, moment: Moment, instance: Instance) -> Reaction:
+def reaction_to(incident: Incident, moment: ClusterModel, instance: Instance) -> Reaction:
     """Return how the cluster reacts when an instance fails and does not start on its node again."""
     resource, name, interval_ms = instance.resource, instance.name, monitor_interval_ms(instance)
     if not resource.managed:
@@ -88,19 +88,23 @@ def reaction_to(incident: Incident, moment: Moment, instance: Instance) -> React
                 reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
             )
     if not interval_ms:
-        return Reaction(ending=Ending.NOT_NOTICED)  # a check reports that
+        return Reaction(ending=ServiceOutcome.NOT_NOTICED)  # a check reports that
     on_fail = on_fail_of(moment, resource, "monitor", interval_ms)
     if on_fail in _NO_RECOVERY:
         sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
         fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(incident, name)
         return _stays("on-fail", sentence, (_monitor(instance) or resource.element).line, fix)
     if on_fail <= OnFail.RESTART and not moves_after_failures(moment, resource):
-        could_move = resource.outermost.kind < Kind.CLONE or instance.promoted
-        return _without_threshold(incident, moment, instance) if could_move else Reaction(ending=Ending.NOT_RECOVERED)
+        could_move = resource.outermost.kind < ResourceKind.CLONE or instance.promoted
+        return (
+            _without_threshold(incident, moment, instance)
+            if could_move
+            else Reaction(ending=ServiceOutcome.NOT_RECOVERED)
+        )
     return Reaction(on_fail, resource.critical)
 
 
-def _without_threshold(incident: Incident, moment: Moment, instance: Instance) -> Reaction:
+def _without_threshold(incident: Incident, moment: ClusterModel, instance: Instance) -> Reaction:
     own, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
     if own is None:
         sentence = Phrase(
@@ -118,4 +122,4 @@ def _without_threshold(incident: Incident, moment: Moment, instance: Instance) -
 
 
 def _stays(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
-    return Reaction(ending=Ending.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)
+    return Reaction(ending=ServiceOutcome.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)

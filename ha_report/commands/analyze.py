@@ -9,22 +9,22 @@ from typing import TYPE_CHECKING
 
 import click
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from ha_report.commands import options
+from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.destination import refuse_links, write_whole
-from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.incident import ALL_TIMES, Window
+from ha_report.incident.requested_window import AskedWindow
 from ha_report.masking.mask import Mask
 from ha_report.reading import name_of, read_incident
 from ha_report.reporting import report_on
 from reports import write_report as reports
-from reports.formatting import count_text
 from reports.report_folder import check_destination
-from reports.terminal_brief import state_and_headline
+from reports.terminal.brief_view import state_and_headline
+from reports.text.formatting import count_text
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
@@ -51,7 +51,7 @@ def analyze(
     zone: tzinfo | None,
     cluster: str | None,
     language: str,
-    limits: Limits | None,
+    limits: UnpackLimits | None,
     jobs: int | None,
     redact: bool,
     anonymize: bool,
@@ -87,7 +87,7 @@ def write_report(
     quiet: bool,
     window: Window | AskedWindow = ALL_TIMES,
     language: str = "en",
-    limits: Limits | None = None,
+    limits: UnpackLimits | None = None,
     jobs: int | None = None,
     *,
     redact: bool = True,

@@ -7,24 +7,24 @@ from pathlib import Path
 
 import click
 
-from collectors.archives.limits import Limits
-from ha_report.audit.accepted import read_deviations
+from collectors.archives.limits import UnpackLimits
+from ha_report.audit.accepted_deviations import read_deviations
 from ha_report.audit.audit import audit_of, names_of_checks
-from ha_report.audit.trials import questions_of
+from ha_report.audit.fence_trial_plan import questions_of
 from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems
 from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
-from ha_report.incident.audit_result import Answer, Audit, Trial
-from ha_report.incident.check_result import Level
 from ha_report.incident.incident import Incident
-from ha_report.incident.phrases import shortened
+from ha_report.incident.results.audit import Audit, FenceTrialResult, Trial
+from ha_report.incident.results.check_result import CheckLevel
+from ha_report.incident.wording.phrases import shortened
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.translation import Phrase
-from reports.audit import for_programs, terminal, words
-from reports.language import language_of
+from reports.audit import json_and_monitoring, sentences, terminal
+from reports.text.language import language_of
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
 _GATHERING = ("--service-config", "readable", "--item-timeout", "100")
@@ -69,7 +69,7 @@ def audit(
     zone: tzinfo | None,
     cluster: str | None,
     language: str,
-    limits: Limits | None,
+    limits: UnpackLimits | None,
     redact: bool,
     pager: bool,
 ) -> None:
@@ -103,18 +103,18 @@ def audit(
     if page:
         _write(page, result, language)
     if form == "json":
-        click.echo(for_programs.as_json(result), nl=False)
+        click.echo(json_and_monitoring.as_json(result), nl=False)
     elif form == "prometheus":
-        click.echo(for_programs.prometheus(result))
+        click.echo(json_and_monitoring.prometheus(result))
     elif form == "nagios":
-        click.echo(for_programs.nagios(result))
-        exit_with_problems([*missing, *unread], for_programs.status_of(result).value)
+        click.echo(json_and_monitoring.nagios(result))
+        exit_with_problems([*missing, *unread], json_and_monitoring.status_of(result).value)
     else:
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]
     if check and result.is_incomplete:
-        problems.append(words.not_checked(result))
-    if check and result.of_level(Level.WILL_FAIL):
+        problems.append(sentences.not_checked(result))
+    if check and result.of_level(CheckLevel.WILL_FAIL):
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
 
@@ -145,15 +145,21 @@ def _tried(incident: Incident, user: str | None, ssh_config: str | None, *, sudo
     from collectors.node.ssh import Access  # noqa: PLC0415
 
     access, trials = Access(config=ssh_config, user=user, sudo=sudo), []
-    answers = {fence_trial.ON: Answer.ON, fence_trial.OFF: Answer.OFF, None: Answer.NOT_ASKED}
+    answers = {
+        fence_trial.ON: FenceTrialResult.ON,
+        fence_trial.OFF: FenceTrialResult.OFF,
+        None: FenceTrialResult.NOT_ASKED,
+    }
     for device, agent, target, node, plug, parameters, timeout_s in questions_of(incident):
         place = None if node == this_node() else node
         status, said = fence_trial.ask(
             access, place, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s
         )
-        answer = answers.get(status, Answer.FAILED)
+        answer = answers.get(status, FenceTrialResult.FAILED)
         detail = said if isinstance(said, Phrase) else shortened(said)
-        trials.append(Trial(device, target, node, answer, "" if answer in (Answer.ON, Answer.OFF) else detail))
+        trials.append(
+            Trial(device, target, node, answer, "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail)
+        )
     return trials
 
 
@@ -171,4 +177,4 @@ def _write(page: Path, result: Audit, language: str) -> None:
     from reports.audit.page import render  # noqa: PLC0415 - loads Jinja
 
     write_page(page, render(result, language))
-    click.echo(f"Wrote {page}: {language_of(language).text(words.headline(result))}", err=True)
+    click.echo(f"Wrote {page}: {language_of(language).text(sentences.headline(result))}", err=True)

@@ -16,21 +16,21 @@ from collectors.collect import Gathering
 from collectors.description import description
 from collectors.node.program import program
 from collectors.node.ssh import Access, with_password
-from collectors.node.stream import Limits
+from collectors.node.stream import StreamLimits
 from collectors.redaction.clean_bundle import Cleaning
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import collect_options
 from ha_report.commands.collect_derived_files import write_configuration, write_differences
-from ha_report.commands.collect_job import Job, fresh_job, retry_job
+from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import Board
 from ha_report.commands.interrupts import on_interrupt
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.redact import map_of
 from ha_report.errors import PARTIAL, UserError
-from ha_report.files import bundle
-from ha_report.files.bundle import Manifest
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import temporary_folder, write_private
 
 UNMASKED = "ha-report: secrets are not masked: check the bundle before you share it."
@@ -84,9 +84,9 @@ def _print_next_step(options: Options, dest: Path, manifest: Manifest) -> None:
     """Print the command that brings what is missing, if one does."""
     if any(node.refused() for node in manifest.nodes):
         click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
-    elif any(node.state != bundle.COMPLETE for node in manifest.nodes):
+    elif any(node.state != bundle_format.COMPLETE for node in manifest.nodes):
         click.echo(f"When the missing nodes are back, run: {_retry_command(options, dest)}", err=True)
-    elif any(item.status == bundle.TIMED_OUT for node in manifest.nodes for item in node.items):
+    elif any(item.status == bundle_format.TIMED_OUT for node in manifest.nodes for item in node.items):
         longer = f"{_retry_command(options, dest)} --item-timeout {min(options.item_timeout * 6, 3600)}"
         click.echo(f"To try again with more time, run: {longer}", err=True)
 
@@ -118,7 +118,7 @@ def _access(options: Options) -> Iterator[Access]:
         yield replace(access, environment=with_password(password, str(folder)))
 
 
-def _print_plan(job: Job) -> None:
+def _print_plan(job: CollectJob) -> None:
 
     for node, only in job.wanted.items():
         click.echo(
@@ -131,13 +131,13 @@ def _print_plan(job: Job) -> None:
         click.echo(program(job.window), nl=False)
 
 
-def _gather(options: Options, job: Job, access: Access) -> Manifest:
+def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
     """Gather into a private folder, report on it there, and bring it to its place."""
     redactor = Redactor(job.manifest.asked["secrets"]) if job.manifest.asked["sanitize"] else None
     if redactor is None:
         click.echo(UNMASKED, err=True)
     board = Board(list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose)
-    limits = Limits(plain_bytes=options.node_limit << 20)
+    limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
     gathering = Gathering(job.window, access, redactor, board.tell, job.here, limits)
     with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
@@ -160,7 +160,7 @@ def _load_finish() -> Callable[[Options, Path, Path, Manifest], None]:
     return finish
 
 
-def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job: Job) -> Path:
+def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job: CollectJob) -> Path:
     """Return a folder beside `folder` with the same bundle, of which nobody can tell whose it is."""
     pseudonyms = Pseudonyms()
     for node in job.manifest.nodes:
@@ -175,24 +175,24 @@ def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job
     return clean
 
 
-def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
+def _fill(job: CollectJob, gathering: Gathering, scratch: Path, folder: Path) -> None:
     """Gather the nodes, with what a bundle that is completed has of them, and say in the manifest how it went."""
     came = scratch / "came"
     completing = bool(job.manifest.nodes)
     try:
         records = gathering.run(job.wanted, came, meanwhile=_load_finish)
-        if all(record.state == bundle.UNREACHABLE for record in records):
+        if all(record.state == bundle_format.UNREACHABLE for record in records):
             _nothing_came(records, completing)
         if job.is_open and gathering.status_came:
             job.manifest.end = gathering.status_came.astimezone(job.manifest.end.tzinfo)
         if completing:
-            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT, bundle.MANIFEST))
+            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT, bundle_format.MANIFEST))
         job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, came, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)
         job.manifest.save(folder)
         if not completing:
-            write_private(folder / bundle.DESCRIPTION, description(job.manifest))
+            write_private(folder / bundle_format.DESCRIPTION, description(job.manifest))
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
 

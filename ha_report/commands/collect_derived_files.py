@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from difflib import unified_diff
 from pathlib import Path
 
-from ha_report.files import bundle
-from ha_report.files.bundle import ItemRecord
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import ItemRecord
 from ha_report.files.destination import write_private
 from ha_report.incident.crm_shell.syntax import crm_syntax
 from parsers.text.xml_tree import parse
@@ -33,7 +33,7 @@ PARTS = {
 }
 
 
-def write_configuration(folder: Path, manifest: bundle.Manifest) -> None:
+def write_configuration(folder: Path, manifest: bundle_format.Manifest) -> None:
     """Write crm_configure.txt into the folder of the DC, or else of the first node with a CIB; raises OSError."""
     nodes = [node for node in manifest.nodes if (folder / node.name / CIB).is_file()]
     if any((folder / node.name / name).is_file() for node in manifest.nodes for name in (NAME, BY_PCS)):
@@ -45,7 +45,7 @@ def write_configuration(folder: Path, manifest: bundle.Manifest) -> None:
             write_private(path, text)
             written = path.read_bytes()
             digest = hashlib.sha256(written).hexdigest()
-            record = ItemRecord(NAME, bundle.OK, 0, len(written), digest, command=COMMAND)
+            record = ItemRecord(NAME, bundle_format.OK, 0, len(written), digest, command=COMMAND)
             node.items = sorted([*node.items, record], key=lambda item: item.name)
             return
 
@@ -58,12 +58,12 @@ def configuration(cib: Path) -> str:
     return crm_syntax(document.root.as_standard())
 
 
-def write_differences(folder: Path, manifest: bundle.Manifest) -> None:
+def write_differences(folder: Path, manifest: bundle_format.Manifest) -> None:
     """Write differences.txt beside the folders of the nodes, if there are several; raises OSError."""
-    (folder / bundle.DIFFERENCES).unlink(missing_ok=True)
+    (folder / bundle_format.DIFFERENCES).unlink(missing_ok=True)
     texts = ["".join(_of_file(folder, name, [node.name for node in manifest.nodes])) for name in PARTS]
     if any(texts):
-        write_private(folder / bundle.DIFFERENCES, "".join(texts))
+        write_private(folder / bundle_format.DIFFERENCES, "".join(texts))
 
 
 def _of_file(folder: Path, name: str, nodes: Sequence[str]) -> Iterator[str]:

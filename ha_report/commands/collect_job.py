@@ -8,25 +8,25 @@ from pathlib import Path
 
 import click
 
-from collectors import nodes
+from collectors import node_discovery
 from collectors.archives import destination
-from collectors.collect import Progress, this_node
+from collectors.collect import NodeProgress, this_node
 from collectors.node import ssh
-from collectors.node.program import Window
+from collectors.node.program import CollectionScope
 from collectors.node.ssh import Access
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import Board
 from ha_report.commands.redact import map_of
 from ha_report.errors import DestinationInTheWay, NotANode, UserError
-from ha_report.files import bundle
-from ha_report.files.bundle import Manifest
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import refuse_links
 from ha_report.times import local_zone, parse_time
 
 
 @dataclass
-class Job:
+class CollectJob:
     """What is to be done: which items of which nodes, within which window, into which folder."""
 
     options: Options
@@ -39,9 +39,9 @@ class Job:
     hints: tuple[str, ...] = ()  # on further machines that can be gathered
 
     @property
-    def window(self) -> Window:
+    def window(self) -> CollectionScope:
         """The window, as the program on a node wants it."""
-        return Window(
+        return CollectionScope(
             begin_s=int(self.manifest.begin.timestamp()),
             end_s=int(self.manifest.end.timestamp()),
             asked_s=int(datetime.now(timezone.utc).timestamp()),
@@ -60,7 +60,7 @@ class Job:
         )
 
 
-def fresh_job(options: Options, access: Access) -> Job:
+def fresh_job(options: Options, access: Access) -> CollectJob:
     """Return the job of a new bundle."""
     now = datetime.now(timezone.utc).astimezone()
     begin, end = _window(options, now)
@@ -85,26 +85,28 @@ def fresh_job(options: Options, access: Access) -> Job:
         asked["addresses"] = addresses
     manifest = Manifest(__version__, options.cluster or cluster.name, begin, end, now, asked)
     wanted = dict.fromkeys(cluster.nodes)
-    return Job(options, dest, manifest, wanted, here, wait_s=options.wait or 0, is_open=end >= now, hints=cluster.hints)
+    return CollectJob(
+        options, dest, manifest, wanted, here, wait_s=options.wait or 0, is_open=end >= now, hints=cluster.hints
+    )
 
 
-def retry_job(options: Options) -> Job:
+def retry_job(options: Options) -> CollectJob:
     """Return the job that completes a bundle."""
     assert options.retry  # noqa: S101 - the caller looked
     dest = options.retry if options.retry.name not in ("", "..") else options.retry.resolve()  # such as `.`
     refuse_links(dest)
-    manifest = bundle.load(dest)
+    manifest = bundle_format.load(dest)
     wanted: dict[str, Collection[str] | None] = {}
     for node in manifest.nodes:
         lacking = {item.name for item in node.lacking()}
-        if node.state == bundle.UNREACHABLE:
+        if node.state == bundle_format.UNREACHABLE:
             wanted[node.name] = None
         elif lacking:
             wanted[node.name] = lacking
     if not wanted:
         raise UserError(f"Nothing is missing in {dest}.")
     here = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
-    return Job(options, dest, manifest, wanted, here if here in wanted else None)
+    return CollectJob(options, dest, manifest, wanted, here if here in wanted else None)
 
 
 def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
@@ -124,20 +126,22 @@ def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _nodes(options: Options, access: Access) -> tuple[nodes.Cluster, str | None]:
+def _nodes(options: Options, access: Access) -> tuple[node_discovery.ClusterNodes, str | None]:
     """Return the nodes to gather from, and which of them is this machine."""
     here = this_node()
     if options.single:
-        return nodes.Cluster((here,), None, here), here
-    named = nodes.unique(ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split())
+        return node_discovery.ClusterNodes((here,), None, here), here
+    named = node_discovery.unique(
+        ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split()
+    )
     if named:
-        return nodes.Cluster(named, None, here), here if here in named else None
+        return node_discovery.ClusterNodes(named, None, here), here if here in named else None
     asked, begin = options.from_node or here, time.monotonic()
     board = Board([asked], terminal=False, quiet=options.quiet, verbose=0)
-    found = nodes.discover(
+    found = node_discovery.discover(
         access,
         options.from_node,
-        lambda what: board.tell(Progress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
+        lambda what: board.tell(NodeProgress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
     )
     if not found.is_member:
         raise NotANode(

@@ -4,8 +4,8 @@ import threading
 
 import click
 
-from collectors.collect import Progress
-from ha_report.files.bundle import COMPLETE, TRUNCATED, UNREACHABLE
+from collectors.collect import NodeProgress
+from ha_report.files.bundle_format import COMPLETE, TRUNCATED, UNREACHABLE
 
 _UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
 WAIT_TOLD_EVERY_S = 15  # where lines are not written anew
@@ -24,7 +24,7 @@ class Board:
         self.finished: set[str] = set()
         self.lock = threading.Lock()
 
-    def tell(self, progress: Progress) -> None:
+    def tell(self, progress: NodeProgress) -> None:
         """Show what a node has come to."""
         with self.lock:
             self.lines[progress.node] = line = _line(progress)
@@ -33,7 +33,7 @@ class Board:
             elif not self.quiet and self.is_news(progress):
                 click.echo(line, err=True)
 
-    def is_news(self, progress: Progress) -> bool:
+    def is_news(self, progress: NodeProgress) -> bool:
         """Return whether a step deserves a line of its own, and note that it got one."""
         if progress.done:
             is_first = progress.node not in self.finished
@@ -57,7 +57,7 @@ class Board:
         self.drawn = False
 
 
-def _line(progress: Progress) -> str:
+def _line(progress: NodeProgress) -> str:
     amount = f"{_size(progress.received_bytes)}, {progress.seconds:.1f} s"
     done = progress.done
     if progress.waits_for:

@@ -11,12 +11,12 @@ from ha_report.commands.collect_options import Options
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
 from ha_report.errors import PARTIAL, NothingToRead, UserError
-from ha_report.files.bundle import Manifest
+from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import NoScratch
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
-from reports.report_data import Report
-from reports.terminal_brief import state_and_headline
+from reports.content.report_data import Report
+from reports.terminal.brief_view import state_and_headline
 from reports.write_report import write_files
 
 

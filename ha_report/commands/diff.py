@@ -9,8 +9,8 @@ import click
 
 from ha_report import __version__
 from ha_report.commands import options
+from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import wants_colour
 from ha_report.diagnosis.engine import findings_of
@@ -19,7 +19,7 @@ from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.difference import outputs
-from reports.difference.compare import Difference, compare
+from reports.difference.compare import IncidentDiff, compare
 
 TWIN = "<!-- This page was written under two names. -->\n"
 
@@ -62,7 +62,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     exit_with_problems(problems)
 
 
-def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[Difference, list[str]]:
+def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[IncidentDiff, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         progress_bar() as progress,
@@ -77,7 +77,7 @@ def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> 
         return difference, [*first_problems, *second_problems]
 
 
-def _told(difference: Difference, form: str) -> str:
+def _told(difference: IncidentDiff, form: str) -> str:
     if form == "markdown":
         return outputs.markdown(difference)
     if form == "json":

@@ -27,7 +27,7 @@ from ha_report.masking.mask import Mask
 from ha_report.times import instant
 
 if TYPE_CHECKING:
-    from ha_report.fleet.query import Answer, Filters
+    from ha_report.fleet.query import Filters, QueryResult
 
 AT_ONCE = 200  # bundles, after which what came of them is written: so much is held, however many there are
 EACH_PERCENT = 10  # without a terminal, a line of progress each
@@ -207,7 +207,7 @@ def query(
     click.echo(format_answer(answer._replace(rows=rows), form, screen.terminal_width()), nl=False)
 
 
-def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> Answer:
+def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> QueryResult:
     from ha_report.fleet.query import open_index, ready_queries, run_query  # noqa: PLC0415 - loads duckdb
 
     text = sql or "" if question is None else ready_queries()[question].sql

@@ -8,7 +8,7 @@ from typing import Any
 
 import click
 
-from ha_report.commands.problems import print_problems
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.errors import PARTIAL
 from ha_report.knowledge.site import site_files, using_files
 

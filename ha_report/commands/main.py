@@ -66,16 +66,16 @@ class _Commands(click.Group):
             return super().invoke(context)
         except click.ClickException as error:
             if context.meta.get("prometheus"):
-                from reports.monitoring import unknown_status  # noqa: PLC0415 - --help loads no report
+                from reports.exports.nagios_and_prometheus import unknown_status  # noqa: PLC0415 - --help loads no report
 
                 click.echo(unknown_status(context.invoked_subcommand))
             if not context.meta.get("nagios"):
                 raise
             # Monitoring would take the usual statuses 1 and 2 for the state of the cluster.
-            from reports.monitoring import Status, plugin_line  # noqa: PLC0415 - --help loads no report
+            from reports.exports.nagios_and_prometheus import PluginStatus, plugin_line  # noqa: PLC0415 - --help loads no report
 
-            click.echo(plugin_line(Status.UNKNOWN, error.format_message().splitlines()[:1]))
-            context.exit(Status.UNKNOWN.value)
+            click.echo(plugin_line(PluginStatus.UNKNOWN, error.format_message().splitlines()[:1]))
+            context.exit(PluginStatus.UNKNOWN.value)
 
     def resolve_command(
         self, context: click.Context, arguments: list[str]

@@ -9,14 +9,14 @@ from pathlib import Path
 
 import click
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.redaction.pseudonyms import SCHEMA
+from ha_report.assistant.bundle_catalogue import Shelf, choices_in
 from ha_report.assistant.masked_copies import LineKeepingPseudonyms, LineKeepingRedactor
-from ha_report.assistant.open_bundle import Reading
-from ha_report.assistant.shelf import Shelf, choices_in
+from ha_report.assistant.open_bundle import BundleOptions
 from ha_report.commands import options
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import print_problems
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.destination import refuse_links, write_whole
 from ha_report.fleet.optional_packages import MissingExtra, remedy
@@ -44,7 +44,7 @@ def mcp(
     map_file: Path | None,
     zone: tzinfo | None,
     cluster: str | None,
-    limits: Limits | None,
+    limits: UnpackLimits | None,
 ) -> None:
     """Let an AI assistant read and search bundles, with their secrets masked.
 
@@ -77,7 +77,7 @@ def mcp(
     from ha_report.commands.mcp_server import serve  # noqa: PLC0415 - needs the extra
 
     with ExitStack() as stack:
-        serve(Shelf(choices, Reading(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
+        serve(Shelf(choices, BundleOptions(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
 
 
 def _require_packages() -> None:

@@ -21,10 +21,10 @@ from mcp.types import ToolAnnotations
 
 from ha_report import __version__
 from ha_report.assistant.answers import LONG_LINE, cut
-from ha_report.assistant.procedure import INSTRUCTIONS, INVESTIGATE
-from ha_report.assistant.shelf import Shelf
+from ha_report.assistant.bundle_catalogue import Shelf
+from ha_report.assistant.prompts import INSTRUCTIONS, INVESTIGATE
 from ha_report.commands.mcp_tools import Tools
-from reports.control_characters import one_line
+from reports.text.control_characters import one_line
 
 _READS_ONLY = ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True, open_world_hint=False)
 _Job = tuple[Callable[[], str], Future[str]]

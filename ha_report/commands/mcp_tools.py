@@ -6,12 +6,12 @@ from typing import Annotated
 import click
 from pydantic import Field
 
-from ha_report.assistant import conclusions
+from ha_report.assistant import analysis_tools
 from ha_report.assistant.answers import BadArgument, paged_text
-from ha_report.assistant.around import around
+from ha_report.assistant.around_tool import around
+from ha_report.assistant.bundle_catalogue import Shelf
 from ha_report.assistant.file_tools import compare_file, list_files, read_file
-from ha_report.assistant.search import search
-from ha_report.assistant.shelf import Shelf
+from ha_report.assistant.search_tool import search
 from ha_report.commands.why import why_answer
 from ha_report.times import instant
 
@@ -49,7 +49,7 @@ class Tools:
         """Start here. What is down and since when, the cause as far as rules can tell, what changed before, the steps to
         take, and the lines that prove it. The first call on a large bundle takes a while.
         """  # noqa: D205 - one paragraph, as in all tools
-        return conclusions.report(self._shelf[bundle], skip, brief=brief)
+        return analysis_tools.report(self._shelf[bundle], skip, brief=brief)
 
     def around(
         self,
@@ -115,7 +115,7 @@ class Tools:
         the changes and jobs.
         """  # noqa: D205
         opened = self._shelf[bundle]
-        return conclusions.facts(opened, resource, node, opened.period(since, until), skip)
+        return analysis_tools.facts(opened, resource, node, opened.period(since, until), skip)
 
     def why(
         self,
@@ -130,12 +130,12 @@ class Tools:
         dependency that decides. Use it when a resource is stopped or misplaced without having failed.
         """  # noqa: D205
         opened = self._shelf[bundle]
-        real_resource = conclusions.resource_named(opened, resource) if resource else None
+        real_resource = analysis_tools.resource_named(opened, resource) if resource else None
         real_node = opened.nodes[opened.node(node)] if node else None
         moment = instant(opened.moment("at", at)).isoformat() if at else None
         try:
             text = why_answer(
-                opened.incident, opened.mask, conclusions.WIDE, real_resource, real_node, moment, None, moves=moves
+                opened.incident, opened.mask, analysis_tools.WIDE, real_resource, real_node, moment, None, moves=moves
             )
         except click.ClickException as error:
             raise BadArgument(opened.mask(str(error.message)).replace("--at", "`at`")) from error
@@ -165,4 +165,4 @@ class Tools:
         """Say whether the next failover will work: rehearses the loss of each node and checks the set-up. It is about the
         future, and does not explain an outage.
         """  # noqa: D205
-        return conclusions.audit(self._shelf[bundle], skip, everything=everything)
+        return analysis_tools.audit(self._shelf[bundle], skip, everything=everything)

@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from collectors.archives.limits import Limits, limits_of
+from collectors.archives.limits import UnpackLimits, limits_of
 from ha_report.commands import screen
 from ha_report.errors import ReversedWindow
-from ha_report.incident.asked_window import AskedWindow
+from ha_report.incident.requested_window import AskedWindow
 from ha_report.times import local_zone, microseconds, named_zone, parse_time
-from reports.language import LANGUAGES, language_of
+from reports.text.language import LANGUAGES, language_of
 
 if TYPE_CHECKING:
-    from reports.terminal_style import Terminal
+    from reports.terminal.style import Terminal
 
 FROM_FILES = "from the files, otherwise local"
 
@@ -62,7 +62,7 @@ def timezone(default: str, *, by_name: bool = False) -> Decorator:
     )
 
 
-def _limits(_context: click.Context, _parameter: click.Parameter, gigabytes: int | None) -> Limits | None:
+def _limits(_context: click.Context, _parameter: click.Parameter, gigabytes: int | None) -> UnpackLimits | None:
     return limits_of(gigabytes) if gigabytes else None
 
 
@@ -132,7 +132,7 @@ def refuse_check(form: str, *, check: bool) -> None:
 
 def terminal(language: str) -> "Terminal":
     """Return how to write for standard output."""
-    from reports.terminal_style import Terminal  # noqa: PLC0415 - a plugin wraps no text
+    from reports.terminal.style import Terminal  # noqa: PLC0415 - a plugin wraps no text
 
     return Terminal(screen.wants_colour(), language_of(language), screen.width())
 

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 import click
 
 from ha_report.commands.screen import is_capable
-from reports.control_characters import one_line
+from reports.text.control_characters import one_line
 
 DELAY_S, INTERVAL_S = 2.0, 0.25
 # Percent of the bar at which a stage begins.  How long a stage takes is not known in advance, so no figure is shown.
@@ -23,7 +23,7 @@ _BAR_COLUMNS = 20
 _ERASE_LINE = "\r\x1b[2K"
 
 
-class Progress:
+class CommandProgress:
     """How far a command is."""
 
     def __init__(self, *, prints_steps: bool = False) -> None:
@@ -60,15 +60,15 @@ class Progress:
 
 
 @contextmanager
-def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator[Progress]:
+def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator[CommandProgress]:
     """Give the progress of the work in the block; a terminal shows it as a bar, which is erased at the end.
 
     `prints_steps` applies where there is no terminal.
     """
     if quiet or not is_capable(errors=True) or threading.current_thread() is not threading.main_thread():
-        yield Progress(prints_steps=prints_steps and not quiet)
+        yield CommandProgress(prints_steps=prints_steps and not quiet)
         return
-    progress = Progress()
+    progress = CommandProgress()
 
     def tick(*_signal: object) -> None:
         progress.draw()

@@ -8,7 +8,7 @@ from pathlib import Path
 import click
 
 from collectors.archives import destination, pack
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
 from collectors.redaction.clean_bundle import RECORD, Cleaning, files_of
@@ -17,7 +17,7 @@ from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
 from ha_report.errors import PARTIAL, DestinationInTheWay, NothingToRead, UserError
 from ha_report.files.destination import refuse_links, temporary_folder, write_whole
-from reports.control_characters import one_line
+from reports.text.control_characters import one_line
 
 ENDINGS = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
 ARCHIVES = (*ENDINGS, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # also where nothing in it can be read any more
@@ -36,7 +36,7 @@ MOST_NAMED, SHOWN = 100, 5  # lines on what is left out: of a bundle, and where 
 @options.unpack_limit
 @options.quiet
 def redact(
-    source: Path, out: Path, secrets: tuple[str, ...], anonymize: bool, limits: Limits | None, quiet: bool
+    source: Path, out: Path, secrets: tuple[str, ...], anonymize: bool, limits: UnpackLimits | None, quiet: bool
 ) -> None:
     """Write a copy of a bundle or file without its secrets.
 
@@ -54,7 +54,7 @@ def redact(
     _refuse_what_cannot_be_read(source)
     try:
         with temporary_folder() as folder:
-            cleaning = Cleaning(Redactor(secrets), pseudonyms, folder, limits or Limits())
+            cleaning = Cleaning(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
             _clean(cleaning, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error

@@ -14,13 +14,13 @@ import click
 
 from ha_report import knowledge_check
 from ha_report.commands import screen
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import print_problems
 from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
-from ha_report.diagnosis.in_words import in_general, in_short, summary
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule_definition import Rule
+from ha_report.diagnosis.rule_summaries import in_general, in_short, summary
 from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.build import build

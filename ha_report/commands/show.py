@@ -8,11 +8,11 @@ from datetime import tzinfo
 
 import click
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
 from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
@@ -20,10 +20,10 @@ from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.sources import STDIN
-from reports import monitoring
-from reports.build_summary import build_summary
-from reports.control_characters import visible
-from reports.summary_data import Summary
+from reports.exports import nagios_and_prometheus
+from reports.summary.build_summary import build_summary
+from reports.summary.summary_data import Summary
+from reports.text.control_characters import visible
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -48,7 +48,7 @@ def show(
     zone: tzinfo | None,
     cluster: str | None,
     language: str,
-    limits: Limits | None,
+    limits: UnpackLimits | None,
     jobs: int | None,
     redact: bool,
     pager: bool,
@@ -94,7 +94,7 @@ def show(
             text = _default(incident, diagnosis, mask, language)
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
-        exit_with_problems(problems, monitoring.status_of(summary.state).value)
+        exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
     if check and any(finding.severity == "error" for finding in diagnosis.findings):
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
@@ -102,31 +102,31 @@ def show(
 
 def _short(summary: Summary, form: str, language: str) -> str:
     if form == "json":
-        from reports import json_verdict  # noqa: PLC0415
+        from reports.exports import verdict_json  # noqa: PLC0415
 
-        return json_verdict.render(summary)
+        return verdict_json.render(summary)
     if form == "text":
-        from reports import terminal_brief  # noqa: PLC0415
+        from reports.terminal import brief_view  # noqa: PLC0415
 
-        return "\n".join(terminal_brief.lines(summary, options.terminal(language)))
-    return monitoring.nagios(summary) if form == "nagios" else monitoring.prometheus(summary)
+        return "\n".join(brief_view.lines(summary, options.terminal(language)))
+    return nagios_and_prometheus.nagios(summary) if form == "nagios" else nagios_and_prometheus.prometheus(summary)
 
 
 def _default(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
-    from reports import terminal_default  # noqa: PLC0415
-    from reports.build_report import build_without_timeline  # noqa: PLC0415
+    from reports.content.build_report import build_without_timeline  # noqa: PLC0415
+    from reports.terminal import default_view  # noqa: PLC0415
 
     report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__))
-    return "\n".join(terminal_default.lines(report, options.terminal(language)))
+    return "\n".join(default_view.lines(report, options.terminal(language)))
 
 
 def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
-    from reports import terminal  # noqa: PLC0415
-    from reports.build_report import build_for_terminal  # noqa: PLC0415
+    from reports.content.build_report import build_for_terminal  # noqa: PLC0415
+    from reports.terminal import full_view  # noqa: PLC0415
 
     report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__))
     look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
-    lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), **look)
+    lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **look)
     return "\n".join(lines)
 
 

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import click
 
-from collectors import nodes
+from collectors import node_discovery
 from collectors.node.ssh import Access
-from collectors.watch import incidents, installation, site_program
+from collectors.watch import installation, one_bundle_per_incident, site_program
 from ha_report.commands.collect import collect
 from ha_report.errors import PARTIAL, UserError
 
@@ -82,7 +82,7 @@ def list_bundles() -> None:
     if not installation.HOME.is_dir():
         click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
         return
-    found = incidents.bundles_in(installation.HOME / BUNDLES)
+    found = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES)
     click.echo("\n".join(map(str, found)) or "Nothing has failed since automatic collection was enabled.")
 
 
@@ -100,7 +100,11 @@ def gather(keep: int, then: Path | None) -> None:
     failure = sys.stdin.readline(FAILURE_CHARACTERS).strip()
     if not failure and then and (reason := site_program.objection(then)):
         raise UserError(reason)
-    if not failure or not home.is_dir() or not incidents.begins_incident(home / STATE, failure, time.time()):
+    if (
+        not failure
+        or not home.is_dir()
+        or not one_bundle_per_incident.begins_incident(home / STATE, failure, time.time())
+    ):
         return
     (home / GATHERING).write_text(f"{os.getpid()}\n")
     os.nice(10)
@@ -110,7 +114,7 @@ def gather(keep: int, then: Path | None) -> None:
     syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gathered(dest)}")
     if then and (problem := _handed_over(dest, then)):
         syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
-    incidents.remove_oldest(home / BUNDLES, keep)
+    one_bundle_per_incident.remove_oldest(home / BUNDLES, keep)
     (home / GATHERING).unlink(missing_ok=True)
 
 
@@ -144,7 +148,7 @@ def _members(access: Access) -> tuple[str, ...]:
     """Return the nodes of this machine's cluster; remote nodes run no alert agents."""
     if os.geteuid():
         raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
-    found = nodes.discover(access, None)
+    found = node_discovery.discover(access, None)
     if not found.is_member:
         raise UserError("No cluster runs on this machine.\nRun it on a node of the cluster.")
     return found.members

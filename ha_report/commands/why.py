@@ -5,32 +5,32 @@ from typing import Any, NamedTuple
 
 import click
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
-from ha_report.commands.why_text import Page
+from ha_report.commands.why_text import WhyText
+from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.failure_causes import with_failure_causes
-from ha_report.diagnosis.node_answers import present_answers
-from ha_report.diagnosis.subjects import affected_resources
+from ha_report.diagnosis.why.failure_causes import with_failure_causes
+from ha_report.diagnosis.why.placement_answers import present_answers
 from ha_report.errors import UserError
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import base_name
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.core import base_name
+from ha_report.incident.wording.phrases import listed
 from ha_report.masking.mask import Mask
+from ha_report.placement.cib_at_time import Evaluated, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.intended_stops import present_state
-from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
-from ha_report.placement.reasons.reason import Answer
+from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.reading import read_incident
 from ha_report.times import instant
 from ha_report.translation import Phrase
-from reports.terminal_style import Terminal
+from reports.terminal.style import Terminal
 
 _MOST_NAMED = 20
 _NEEDS_CIB = (
@@ -64,7 +64,7 @@ def why(
     zone: tzinfo | None,
     cluster: str | None,
     language: str,
-    limits: Limits | None,
+    limits: UnpackLimits | None,
     redact: bool,
     pager: bool,
 ) -> None:
@@ -109,7 +109,7 @@ def why_answer(
 ) -> str:
     """Return what the command prints."""
     state = None if moves else _state(incident, at, zone)
-    asked = _Question(incident, mask, Page(incident, mask, terminal), state, node, at, moves)
+    asked = _Question(incident, mask, WhyText(incident, mask, terminal), state, node, at, moves)
     names = [resource] if resource else _down(incident, state if at else None)
     if form == "json" and (moves or state or not resource):
         data = [asked.data(name, is_named=bool(resource)) for name in names]
@@ -123,7 +123,7 @@ class _Question(NamedTuple):
 
     incident: Incident
     mask: Mask
-    page: Page
+    page: WhyText
     state: Evaluated | None  # None: no file has a CIB with a status
     node: str | None
     at: str | None
@@ -157,7 +157,7 @@ class _Question(NamedTuple):
     def _is_configured(self, resource: str) -> bool:
         return self.state is not None and bool(Explainer(self.state.situation).answers(resource))
 
-    def _answers(self, state: Evaluated, resource: str) -> list[Answer]:
+    def _answers(self, state: Evaluated, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
         if self.at is None:
             return self.mask(with_failure_causes(self.incident, present_answers(self.incident, answers), None))
@@ -194,7 +194,7 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
     return evaluated(incident, state)
 
 
-def _answers(state: Evaluated, resource: str, node: str | None) -> list[Answer]:
+def _answers(state: Evaluated, resource: str, node: str | None) -> list[PlacementAnswer]:
     moment = state.situation.moment
     answers = Explainer(state.situation).answers(resource)
     if not answers:

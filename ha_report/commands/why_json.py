@@ -5,18 +5,20 @@ from collections.abc import Sequence
 from typing import Any
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
-from ha_report.placement.moments import Evaluated
+from ha_report.placement.cib_at_time import Evaluated
 from ha_report.placement.moves import Move
-from ha_report.placement.reasons.reason import Answer, Reason
+from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.times import utc
-from reports.control_characters import encodable
-from reports.json_report import iso
+from reports.exports.report_json import iso
+from reports.text.control_characters import encodable
 
 
-def answers_as_data(incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[Answer]) -> dict[str, Any]:
+def answers_as_data(
+    incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[PlacementAnswer]
+) -> dict[str, Any]:
     """Return the answers for the nodes, which are masked already; `mask` is for what is added to them."""
     file = mask(state.file)
     return {

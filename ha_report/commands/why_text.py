@@ -4,21 +4,21 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.placement_remedies import remedies
-from ha_report.incident.finding import Finding
+from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.incident import Incident
-from ha_report.incident.phrases import listed
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.masking.mask import Mask
-from ha_report.placement.moments import Evaluated
+from ha_report.placement.cib_at_time import Evaluated
 from ha_report.placement.moves import Move
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
-from reports.control_characters import one_line
-from reports.remedy_steps import all_steps, remedy_steps
-from reports.terminal_finding import command_line, explanation, step_lines
-from reports.terminal_style import Terminal
+from reports.findings.remedy_steps import all_steps, remedy_steps
+from reports.terminal.finding import command_line, explanation, step_lines
+from reports.terminal.style import Terminal
+from reports.text.control_characters import one_line
 
 _VERDICTS = {
     NodeVerdict.RUNS: Phrase("runs"),
@@ -41,7 +41,7 @@ _COLOURS = {
 }
 
 
-class Page:
+class WhyText:
     """The lines about one incident."""
 
     def __init__(self, incident: Incident, mask: Mask, terminal: Terminal) -> None:
@@ -54,7 +54,7 @@ class Page:
         """Return a sentence by itself."""
         return "\n".join(self._text(text))
 
-    def answers(self, state: Evaluated, answers: Sequence[Answer], node: str | None) -> str:
+    def answers(self, state: Evaluated, answers: Sequence[PlacementAnswer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
         name, file = answers[0].resource, self._mask(state.file)
         lines = [
@@ -73,7 +73,7 @@ class Page:
             lines += [*self._reasons(reasons, file, "  ", deep=node is not None), ""]
         return "\n".join(lines[:-1])
 
-    def _headline(self, name: str, answers: Sequence[Answer], node: str | None) -> str:
+    def _headline(self, name: str, answers: Sequence[PlacementAnswer], node: str | None) -> str:
         if node is not None:
             return Phrase("{resource} on {node}", resource=name, node=answers[0].node)
         running = [answer.node for answer in answers if answer.verdict == NodeVerdict.RUNS]
@@ -97,13 +97,13 @@ class Page:
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
         return Phrase("State at {time} ({file})", time=time, file=file)
 
-    def _common(self, answers: Sequence[Answer]) -> list[Reason]:
+    def _common(self, answers: Sequence[PlacementAnswer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
         if len(answers) < 2 or any(answer.verdict == NodeVerdict.RUNS or answer.stays for answer in answers):  # noqa: PLR2004
             return []
         return [reason for reason in answers[0].reasons if all(reason in answer.reasons for answer in answers[1:])]
 
-    def _answer(self, answer: Answer) -> Iterator[str]:
+    def _answer(self, answer: PlacementAnswer) -> Iterator[str]:
         text = _VERDICTS[answer.verdict]
         if answer.role is not None:
             text = Phrase("{verdict}, {role}", verdict=text, role=Phrase(answer.role))

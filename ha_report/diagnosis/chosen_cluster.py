@@ -5,8 +5,8 @@ from typing import NamedTuple
 from ha_report.errors import UserError
 from ha_report.incident.build import build
 from ha_report.incident.incident import Readings, Window
-from ha_report.incident.nodes.separate_clusters import Cluster, clusters_in, readings_by_cluster, without_others
-from ha_report.incident.phrases import listed
+from ha_report.incident.multiple_clusters import DetectedCluster, clusters_in, readings_by_cluster, without_others
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.intended_stops import present_state
 from ha_report.translation import Phrase
 
@@ -54,11 +54,11 @@ def of_one_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     return own
 
 
-def _only_cluster(readings: Readings) -> Cluster:
+def _only_cluster(readings: Readings) -> DetectedCluster:
     hosts = {host for event in readings.events for host in (event.writer, event.node) if host}
     hosts |= {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
     hosts |= {snapshot.cluster.name for snapshot in readings.snapshots if snapshot.cluster.name}
-    return Cluster((), frozenset(hosts), None)
+    return DetectedCluster((), frozenset(hosts), None)
 
 
 def _trouble(readings: Readings, window: Window) -> _Trouble:
@@ -77,7 +77,7 @@ def _trouble(readings: Readings, window: Window) -> _Trouble:
     )
 
 
-def _note(cluster: Cluster, trouble: _Trouble) -> str:
+def _note(cluster: DetectedCluster, trouble: _Trouble) -> str:
     words = {"nodes": listed(cluster.nodes), "name": cluster.name or cluster.nodes[0]}
     if trouble.has_lasting_trouble or trouble.has_error or trouble.has_failure:
         return Phrase(

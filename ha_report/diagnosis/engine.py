@@ -8,19 +8,19 @@ from importlib import import_module
 from typing import NamedTuple
 
 import ha_report.diagnosis.rules
-from ha_report.diagnosis import graph
-from ha_report.diagnosis.graph import Edge
+from ha_report.diagnosis.claims import graph
+from ha_report.diagnosis.claims.explained_outages import with_outages
+from ha_report.diagnosis.claims.graph import Edge
+from ha_report.diagnosis.claims.link_wording import findings_in_words
+from ha_report.diagnosis.claims.ranking import Rank, ranks_of
+from ha_report.diagnosis.claims.recurrences import recurrences
+from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, settled
+from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.impact.past_troubles import as_of_now, with_restoring_steps
-from ha_report.diagnosis.outage_claims import with_outages
-from ha_report.diagnosis.ranking import Rank, ranks_of
-from ha_report.diagnosis.recurrences import recurrences
-from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.settled_claims import as_notice_if_harmless, settled
-from ha_report.diagnosis.subjects import affected_resources
-from ha_report.diagnosis.wording import findings_in_words
-from ha_report.incident.finding import Depth, Finding, Topic
+from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Depth, Finding, Topic
 
 
 class Diagnosis(NamedTuple):

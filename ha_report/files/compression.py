@@ -45,7 +45,7 @@ def is_compressed(path: Path) -> bool:
         return compression_of(file.read(MAGIC_BYTES)) is not None
 
 
-class Contents(io.BufferedReader):
+class DecompressedStream(io.BufferedReader):
     """The contents of a compressed file, as a stream; `fast` says to try a fast decoder first."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
@@ -81,7 +81,7 @@ def decompressed(file: BinaryIO, *, whole: bool = True) -> io.BufferedReader:
     """
     kind = compression_of(file.read(MAGIC_BYTES))
     file.seek(0)
-    return Contents(file, kind, fast=whole and _is_large(file)) if kind else cast("io.BufferedReader", file)
+    return DecompressedStream(file, kind, fast=whole and _is_large(file)) if kind else cast("io.BufferedReader", file)
 
 
 def _is_large(file: BinaryIO) -> bool:

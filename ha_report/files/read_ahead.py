@@ -11,7 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from queue import Empty, Queue
 
-from ha_report.files.compression import MAGIC_BYTES, Contents, compression_of
+from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compression_of
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # of the same; after each step the thread waits for Python's lock, and decoders ask for only 8 kB
@@ -60,7 +60,7 @@ class ReadAhead:
 
     def _decode(self, path: Path) -> None:
         try:
-            with _LargeSteps(path) as file, Contents(file, "xz", fast=True) as stream:
+            with _LargeSteps(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
                 while not self._is_over and (data := stream.read1(_BLOCK_BYTES)):
                     self._blocks.put((data, stream.packed()))
             self._blocks.put((b"", path.stat().st_size))

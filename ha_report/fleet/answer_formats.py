@@ -11,22 +11,22 @@ from datetime import datetime
 from itertools import zip_longest
 from typing import Any
 
-from ha_report.fleet.query import Answer, plain
-from reports.control_characters import one_line
-from reports.csv_report import guarded
-from reports.terminal_style import columns, padded, wrapped
+from ha_report.fleet.query import QueryResult, plain
+from reports.exports.events_csv import guarded
+from reports.terminal.style import columns, padded, wrapped
+from reports.text.control_characters import one_line
 
 WIDEST = 60  # characters of a cell, where the width of the output is not known
 NARROWEST = 19  # a column is not wrapped to less; a time has as many characters
 GAP = "  "
 
 
-def format_answer(answer: Answer, form: str, width: int | None = None) -> str:
+def format_answer(answer: QueryResult, form: str, width: int | None = None) -> str:
     """Return an answer as "table", "csv" or "json"; a table fits `width` columns."""
     return table(answer, width) if form == "table" else {"csv": as_csv, "json": as_json}[form](answer)
 
 
-def table(answer: Answer, width: int | None = None) -> str:
+def table(answer: QueryResult, width: int | None = None) -> str:
     """Return aligned columns with their names above, numbers to the right; long cells are wrapped to fit `width`.
 
     The name of a column of times says their zone.
@@ -92,7 +92,7 @@ def cell(value: Any, *, whole: bool = False) -> str:
     return text if whole or len(text) <= WIDEST else f"{text[: WIDEST - 1]}…"
 
 
-def as_csv(answer: Answer) -> str:
+def as_csv(answer: QueryResult) -> str:
     """Return CSV with a header; a list is JSON in its cell, and what is unknown an empty cell."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
@@ -109,7 +109,7 @@ def _csv_cell(value: Any) -> str:
     return guarded(json.dumps(value, ensure_ascii=False) if isinstance(value, list | dict) else value)
 
 
-def as_json(answer: Answer) -> str:
+def as_json(answer: QueryResult) -> str:
     """Return a JSON list with an object for each row."""
     rows = [dict(zip(answer.columns, map(plain, row), strict=True)) for row in answer.rows]
     return json.dumps(rows, ensure_ascii=False, indent=1) + "\n"

@@ -13,7 +13,7 @@ from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.fleet import incident_rows
-from ha_report.fleet.bundle_sources import Contents, contents_of, local_copy
+from ha_report.fleet.bundle_sources import BundleDigest, contents_of, local_copy
 from ha_report.fleet.remote_bundles import without_login
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
@@ -71,7 +71,7 @@ def analyse(task: Task) -> AnalysedBundle:
         return failed_bundle(task, without_login(words), contents)
 
 
-def failed_bundle(task: Task, error: str, contents: Contents | None = None) -> AnalysedBundle:
+def failed_bundle(task: Task, error: str, contents: BundleDigest | None = None) -> AnalysedBundle:
     """Return the row of a bundle that could not be analysed; without `contents` the next run tries it again."""
     failed = _without_rows(task, contents)
     if contents is None:
@@ -84,13 +84,13 @@ def failed_bundle(task: Task, error: str, contents: Contents | None = None) -> A
     return failed
 
 
-def _without_rows(task: Task, contents: Contents | None, *, known: bool = False) -> AnalysedBundle:
+def _without_rows(task: Task, contents: BundleDigest | None, *, known: bool = False) -> AnalysedBundle:
     if contents is None:
         return AnalysedBundle(task.name, task.stamp, bundle=f"not read: {task.name}")
     return AnalysedBundle(task.name, task.stamp, contents.sha256, contents.size_bytes, contents.files, known=known)
 
 
-def _rows(task: Task, path: Path, contents: Contents) -> AnalysedBundle:
+def _rows(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):

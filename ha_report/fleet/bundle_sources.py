@@ -16,7 +16,7 @@ from typing import NamedTuple
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 from ha_report.errors import NothingToRead, UserError
-from ha_report.files.bundle import sha256_of
+from ha_report.files.bundle_format import sha256_of
 from ha_report.files.destination import temporary_folder
 from ha_report.fleet import remote_bundles
 from ha_report.fleet.remote_bundles import ARCHIVE, BUNDLE_FILES, NODE_FILES
@@ -33,7 +33,7 @@ class FoundBundle(NamedTuple):
     size_bytes: int | None
 
 
-class Contents(NamedTuple):
+class BundleDigest(NamedTuple):
     """Hash and size of a bundle's content."""
 
     sha256: str
@@ -129,16 +129,16 @@ def _files(path: Path) -> Iterator[tuple[str, os.stat_result]]:
                 yield name, entry.stat(follow_symlinks=False)
 
 
-def contents_of(path: Path) -> Contents:
+def contents_of(path: Path) -> BundleDigest:
     """Return the hash of a file, or of all names and contents in a folder, with size and number of files."""
     if not path.is_dir():
-        return Contents(sha256_of([path]), path.stat().st_size, 1)
+        return BundleDigest(sha256_of([path]), path.stat().st_size, 1)
     digest, size, files = hashlib.sha256(), 0, 0
     for name, status in _files(path):
         digest.update(f"{name}\0{_content_of(path / name, status)}\0".encode("utf-8", "surrogateescape"))
         if stat.S_ISREG(status.st_mode):
             size, files = size + status.st_size, files + 1
-    return Contents(digest.hexdigest(), size, files)
+    return BundleDigest(digest.hexdigest(), size, files)
 
 
 def _content_of(path: Path, status: os.stat_result) -> str:

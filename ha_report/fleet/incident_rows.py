@@ -8,26 +8,26 @@ from typing import NamedTuple
 
 from ha_report import __version__
 from ha_report.files.safe_regex import when_used
-from ha_report.fleet.bundle_sources import Contents
+from ha_report.fleet.bundle_sources import BundleDigest
 from ha_report.fleet.index_layout import folder_name
 from ha_report.fleet.tables import (
     BundleRow,
-    EventRow,
+    EventCountRow,
     FailedOperationRow,
     FindingRow,
     InputRow,
     NodeLossRow,
     VersionRow,
 )
-from ha_report.incident.audit_result import Rehearsal
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import agent_of, agent_type, known_nodes
-from ha_report.incident.finding import Finding
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, known_nodes
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import COMPLETE, FailedOperation, base_name
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import COMPLETE, FailedOperation, base_name
+from ha_report.incident.results.audit import Rehearsal
+from ha_report.incident.results.finding import Finding
 from ha_report.times import utc
-from reports.configuration_table import versions_of
+from reports.content.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
 NO_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})
@@ -100,7 +100,7 @@ def month_of(incident: Incident) -> str:
     return end.strftime("%Y-%m") if end else "unknown"
 
 
-def bundle_row(incident: Incident, findings: Sequence[Finding], contents: Contents) -> BundleRow:
+def bundle_row(incident: Incident, findings: Sequence[Finding], contents: BundleDigest) -> BundleRow:
     """Return the row of the bundle itself; the caller fills in `source`."""
     severities = [finding.severity for finding in findings]
     gaps = [(gap.end_us - gap.begin_us) / 1e6 for gap in downtime(incident) if gap.end_us is not None]
@@ -172,14 +172,14 @@ def _finding(incident: Incident, finding: Finding, rank: int, cluster: str, bund
     )
 
 
-def _events(incident: Incident, bundle: str) -> Iterator[EventRow]:
+def _events(incident: Incident, bundle: str) -> Iterator[EventCountRow]:
     times: dict[tuple[str, str | None, str | None], list[int | None]] = defaultdict(list)
     for event in incident.event_rows:
         times[event.kind, event.node, event.level].append(event.time_us)
     for (kind, node, level), all_times in sorted(times.items(), key=_none_last):
         known = [time_us for time_us in all_times if time_us is not None]
         first, last = utc(min(known, default=None)), utc(max(known, default=None))
-        yield EventRow(bundle, kind, node, level, len(all_times), first, last)
+        yield EventCountRow(bundle, kind, node, level, len(all_times), first, last)
 
 
 def _none_last(entry: tuple[tuple[str | None, ...], object]) -> list[tuple[bool, str | None]]:

@@ -18,7 +18,7 @@ from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import exchange
 from ha_report.fleet.bundle_analysis import AnalysedBundle
 from ha_report.fleet.bundle_sources import FoundBundle
-from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, Place, arrow_schema, require
+from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, IndexPartition, arrow_schema, require
 from ha_report.fleet.optional_packages import extra
 from ha_report.fleet.tables import TABLES, SourceRow
 
@@ -52,17 +52,17 @@ class Index:
         """Write the rows of some bundles, in place of the old rows of their sources."""
         if not batch:
             return
-        placed = {row.bundle: Place(row.cluster, row.month) for row in self.sources.values()}
+        placed = {row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values()}
         before = [self.sources[bundle.name] for bundle in batch if bundle.name in self.sources]
         for bundle in batch:
             place = placed.get(bundle.bundle) if bundle.known else None
-            self.sources[bundle.name] = _source_row(bundle, place or Place(bundle.cluster, bundle.month))
+            self.sources[bundle.name] = _source_row(bundle, place or IndexPartition(bundle.cluster, bundle.month))
         # A newer version may assign a bundle to another cluster; then its old rows are removed.
         wanted = {(row.bundle, row.cluster, row.month) for row in self.sources.values()}
-        gone: dict[Place, set[str]] = defaultdict(set)
+        gone: dict[IndexPartition, set[str]] = defaultdict(set)
         for row in before:
             if (row.bundle, row.cluster, row.month) not in wanted:
-                gone[Place(row.cluster, row.month)].add(row.bundle)
+                gone[IndexPartition(row.cluster, row.month)].add(row.bundle)
         try:
             with replacing() as replace:
                 self._merge([bundle for bundle in batch if not bundle.known], gone, replace)
@@ -70,10 +70,12 @@ class Index:
         except OSError as problem:
             raise _cannot_write(self.folder, problem) from problem
 
-    def _merge(self, new: Iterable[AnalysedBundle], gone: dict[Place, set[str]], replace: Replace) -> None:
-        by_place: dict[Place, dict[str, AnalysedBundle]] = defaultdict(dict)
+    def _merge(self, new: Iterable[AnalysedBundle], gone: dict[IndexPartition, set[str]], replace: Replace) -> None:
+        by_place: dict[IndexPartition, dict[str, AnalysedBundle]] = defaultdict(dict)
         for bundle in new:
-            by_place[Place(bundle.cluster, bundle.month)][bundle.bundle] = bundle  # the last of two copies counts
+            by_place[IndexPartition(bundle.cluster, bundle.month)][bundle.bundle] = (
+                bundle  # the last of two copies counts
+            )
         for place in sorted(by_place.keys() | gone.keys()):
             fresh = by_place[place]
             for table, row_type in TABLES.items():
@@ -82,7 +84,7 @@ class Index:
                 replace(path, _merged(path, _table(rows, row_type), replaced))
 
 
-def _source_row(bundle: AnalysedBundle, place: Place) -> SourceRow:
+def _source_row(bundle: AnalysedBundle, place: IndexPartition) -> SourceRow:
     size, files = bundle.size_bytes, bundle.files
     return SourceRow(bundle.name, bundle.stamp, bundle.bundle, place.cluster, place.month, size, files)
 

@@ -22,7 +22,7 @@ SOURCES = "sources.parquet"
 ROWS = "rows.parquet"
 
 
-class Place(NamedTuple):
+class IndexPartition(NamedTuple):
     """A part of the index: one cluster's rows of one month."""
 
     cluster: str

@@ -31,7 +31,7 @@ class Filters(NamedTuple):
     until: datetime | None = None
 
 
-class Answer(NamedTuple):
+class QueryResult(NamedTuple):
     """The result of a query; times are naive and in UTC."""
 
     columns: tuple[str, ...]
@@ -150,7 +150,7 @@ def _literal(text: str) -> str:
     return "'" + text.replace("'", "''") + "'"
 
 
-def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = None) -> Answer:
+def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = None) -> QueryResult:
     """Return the result of a SELECT; raises UserError with DuckDB's message if it fails."""
     duckdb = extra("duckdb")
     try:
@@ -161,10 +161,10 @@ def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = Non
                 "--sql takes one SELECT.\nThe tables and their columns are in docs/reference/fleet-tables.md."
             )
         if kinds == {"EXPLAIN"}:
-            return Answer(("kind", "plan"), connection.execute(sql).fetchall())
+            return QueryResult(("kind", "plan"), connection.execute(sql).fetchall())
         relation = connection.sql(sql, params=_used(sql, parameters or {}))
         columns = tuple(relation.columns)
-        return Answer(columns, _naive_times(relation).fetchall())
+        return QueryResult(columns, _naive_times(relation).fetchall())
     except duckdb.Error as problem:
         raise UserError(
             f"DuckDB: {problem}\nThe tables and their columns are in docs/reference/fleet-tables.md."

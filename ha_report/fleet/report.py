@@ -15,7 +15,7 @@ from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
 from reports.report_folder import cannot_write
-from reports.write_report import Contents, write_report
+from reports.write_report import ReportContents, write_report
 
 MARKER = "fleet.json"
 
@@ -97,7 +97,7 @@ def with_report(cluster: WorstCluster, number: int, folder: Path, say: Callable[
     return cluster._replace(folder=subfolder)
 
 
-def _report_on(source: str) -> Contents | None:
+def _report_on(source: str) -> ReportContents | None:
     """Return the report on a bundle; None if it does not exist any more, or is empty."""
     try:
         with local_copy(source) as path, read_incident([str(path)], None, lambda _line: None) as (incident, _):

@@ -7,12 +7,12 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.diagnosis.in_words import cause_in_words
+from ha_report.diagnosis.rule_summaries import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
-from ha_report.fleet.query import Answer, Filters, open_index, plain, ready_queries, run_query
+from ha_report.fleet.query import Filters, QueryResult, open_index, plain, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
-from reports.formatting import count_text
 from reports.html.environment import environment, rendered
+from reports.text.formatting import count_text
 
 SCHEMA = "ha-report-fleet-page/1"
 TEMPLATES = Path(__file__).with_name("templates")
@@ -56,7 +56,7 @@ class WorstCluster(NamedTuple):
     missing: str | None = None  # why there is no such report
 
 
-class Page(NamedTuple):
+class FleetPage(NamedTuple):
     """All data of the page; the rows of tables are dicts by column."""
 
     totals: dict[str, Any]
@@ -83,7 +83,7 @@ class Page(NamedTuple):
         return f"{failing:,} of {count_text(self.totals['clusters'], 'cluster')} had failures{cause}."
 
 
-def page_of(index: Path, filters: Filters) -> Page:
+def page_of(index: Path, filters: Filters) -> FleetPage:
     """Return the data of the page."""
     with open_index(index, filters) as connection:
 
@@ -94,7 +94,7 @@ def page_of(index: Path, filters: Filters) -> Page:
         found = by_column(run_query(connection, CLUSTERS_OF_CAUSES))
         names = {(row["rule"], row["symptom"]): row["names"] for row in found}
         [totals] = by_column(run_query(connection, TOTALS))
-        return Page(
+        return FleetPage(
             totals=totals,
             trend=[{**row, "cause": words_of(row["usual_cause"])} for row in rows("trend")],
             causes=[
@@ -118,7 +118,7 @@ def words_of(rule: str | None, symptom: str | None = None) -> str | None:
     return cause_in_words(rule, symptom) if rule else None
 
 
-def by_column(answer: Answer) -> list[dict[str, Any]]:
+def by_column(answer: QueryResult) -> list[dict[str, Any]]:
     """Return rows as dicts by column; times are aware."""
     return [
         {name: value.replace(tzinfo=timezone.utc) if isinstance(value, datetime) else value for name, value in pairs}
@@ -131,7 +131,7 @@ def known_bugs(package: str, version: str) -> list[str]:
     return [issue_sentence(issue, version) for issue in issues_of(program_of(package), version)]
 
 
-def render(page: Page, version: str) -> str:
+def render(page: FleetPage, version: str) -> str:
     """Return the text of index.html."""
     templates = environment(TEMPLATES)
     templates.filters |= {"day": day, "counted": count_text}
@@ -153,7 +153,7 @@ def day(time: datetime | None) -> str:
     return f"{time:%Y-%m-%d}" if time else "–"
 
 
-def as_json(page: Page, version: str) -> str:
+def as_json(page: FleetPage, version: str) -> str:
     """Return the text of fleet.json: all rows, also those beyond MOST_ROWS."""
     document = {
         "schema": SCHEMA,

@@ -74,7 +74,7 @@ class FindingRow(NamedTuple):
     references: Annotated[tuple[str, ...], "issues, documentation"]
 
 
-class EventRow(NamedTuple):
+class EventCountRow(NamedTuple):
     """The events of one kind and level on one node, counted."""
 
     bundle: Bundle
@@ -140,7 +140,7 @@ TABLES: dict[str, type[NamedTuple]] = {
     "bundles": BundleRow,
     "failed_operations": FailedOperationRow,
     "findings": FindingRow,
-    "events": EventRow,
+    "events": EventCountRow,
     "inputs": InputRow,
     "versions": VersionRow,
     "node_losses": NodeLossRow,

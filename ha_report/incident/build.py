@@ -4,18 +4,18 @@ from collections.abc import Collection, Sequence
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
-from ha_report.incident.asked_window import empty_window_caveats
 from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
+from ha_report.incident.history.final_status import last_status, listed_nodes, listed_resources
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
-from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
-from ha_report.incident.model import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
+from ha_report.incident.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
-from ha_report.incident.nodes.routed_actions import name_remote_nodes
-from ha_report.incident.operations.attribute_agent_lines import attributed
+from ha_report.incident.nodes.remote_node_actions import name_remote_nodes
+from ha_report.incident.operations.assign_agent_lines import attributed
 from ha_report.incident.operations.execution import recovery_times
-from ha_report.incident.operations.failed_operations import failed_operations
+from ha_report.incident.operations.merge_records import failed_operations
+from ha_report.incident.requested_window import empty_window_caveats
 from ha_report.times import microseconds
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}

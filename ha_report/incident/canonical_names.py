@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import CLONES, primitives_in, resource_of
+from ha_report.incident.cluster_config.lookups import CLONES, primitives_in, resource_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, Readings
-from ha_report.incident.model import ResourceState, Snapshot, base_name
+from ha_report.incident.model.configuration import Configuration
+from ha_report.incident.model.core import ResourceState, Snapshot, base_name
 
 _ADDRESS = when_used(r"[\d.:]+")
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -11,7 +11,7 @@ from typing import Generic
 from ha_report.files.rotation import file_order
 from ha_report.incident.grouping import Row, grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.times import SECOND
 
 LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square

@@ -10,11 +10,11 @@ from functools import cached_property, wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
-from ha_report.incident.cib_tree import CibReader
+from ha_report.incident.cluster_config.cib_tree import CibReader
 from ha_report.incident.dataframes import to_frame
 from ha_report.incident.lines.line_map import LineMap, in_original_lines
 from ha_report.incident.lines.quotes import Places, Quotes
-from ha_report.incident.model import (
+from ha_report.incident.model.core import (
     ClusterFacts,
     Event,
     FailCount,
@@ -31,8 +31,14 @@ from ha_report.incident.model import (
 if TYPE_CHECKING:
     import pandas as pd
 
-    from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
-    from ha_report.incident.system_facts import SystemFacts
+    from ha_report.incident.model.configuration import (
+        Configuration,
+        MachineFacts,
+        NetworkFacts,
+        StackFacts,
+        VersionFacts,
+    )
+    from ha_report.incident.model.node_system import SystemFacts
 
 # Returns how many lines a log has before each of some instants in order; nothing once it can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
 from typing import Any, TypeVar, cast
 
-from ha_report.knowledge.model import Affected, KnownIssue, Link, Pattern, Shell, Symptom, symptom_from
+from ha_report.knowledge.model import Affected, CausalLink, KnownIssue, Pattern, Shell, Symptom, symptom_from
 from ha_report.knowledge.toml_files import INDEX
 
 Function = TypeVar("Function", bound=Callable[..., Any])
@@ -111,9 +111,9 @@ def needs_service(command: str) -> bool:
 
 
 @cache
-def links() -> tuple[Link, ...]:
+def links() -> tuple[CausalLink, ...]:
     """Return which findings cause which."""
-    return tuple(Link(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
+    return tuple(CausalLink(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
 
 
 def decisive_words() -> list[str]:

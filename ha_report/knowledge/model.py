@@ -77,7 +77,7 @@ class Pattern:
         return {name: value for name, value in match.groupdict().items() if value not in _EMPTY} if match else None
 
 
-class Run(NamedTuple):
+class CommandStep(NamedTuple):
     """A step that is a command of `data/commands/`."""
 
     name: str  # such as "system.disks"
@@ -97,11 +97,11 @@ class Advice(NamedTuple):
     arguments: tuple[str, ...] = ()  # after the incident; they can have names in braces
 
 
-Step = str | Run | Shell | Advice  # a `str` is a sentence
+Step = str | CommandStep | Shell | Advice  # a `str` is a sentence
 
 
 @dataclass(eq=False)
-class Candidate:
+class CandidateCause:
     """A possible cause of a symptom, which `words` or a `test` can confirm."""
 
     say: str  # a clause
@@ -194,7 +194,7 @@ class Symptom:
         return tuple(map(_step, self._written.get("verify", ())))
 
     @cached_property
-    def candidates(self) -> tuple[Candidate, ...]:
+    def candidates(self) -> tuple[CandidateCause, ...]:
         """The possible causes, in the order in which they are tested."""
         written = self._written.get("candidates", ())
         return tuple(map(_candidate, shared_candidates()[written] if isinstance(written, str) else written))
@@ -300,24 +300,24 @@ def _spelt_out(names: Iterable[str]) -> tuple[str, ...]:
     return tuple(member for name in names for member in _GROUPS.get(name, (name,)))
 
 
-def _candidate(written: Table) -> Candidate:
+def _candidate(written: Table) -> CandidateCause:
     values = dict(written)
     for key in ("fix", "check"):
         values[key] = tuple(map(_step, written.get(key, ())))
-    return Candidate(**values)
+    return CandidateCause(**values)
 
 
 def _step(written: str | Table) -> Step:
     if isinstance(written, str):
         return written
     if "run" in written:
-        return Run(written["run"])
+        return CommandStep(written["run"])
     if "advice" in written:
         return Advice(written["advice"], tuple(written.get("arguments", ())))
     return Shell(written["command"], written["effect"])
 
 
-class Link(NamedTuple):
+class CausalLink(NamedTuple):
     """A row of links.toml: findings of these rules or symptoms cause findings of those rules."""
 
     causes: tuple[str, ...]

@@ -14,19 +14,19 @@ from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known, without_quoted
 from collectors.redaction.patterns.resource_arguments import private_in
-from ha_report.incident.changes.change import OF_CONFIGURATION, SETTING
-from ha_report.incident.changes.listing import changes_of
-from ha_report.incident.configuration_lookups import configurations, known_nodes
-from ha_report.incident.system_facts import SystemFacts
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import OF_CONFIGURATION, SETTING
+from ha_report.incident.cluster_config.lookups import configurations, known_nodes
+from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, with_pseudonyms
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
-from ha_report.masking.texts import Place, Texts, Walk, encoded
+from ha_report.masking.text_fields import TextKind, Texts, Walk, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence
+    from ha_report.incident.model.core import Evidence
 
 T = TypeVar("T")
 
@@ -79,18 +79,18 @@ class Mask:
 
     def _without_paths(self, found: Walk, texts: Texts) -> Texts:
         """Return the texts with short names of files; a quoted line or a command means a path on a node, which stays."""
-        sources = map(self._short_source, found.texts.get(Place.SOURCE, ()))
+        sources = map(self._short_source, found.texts.get(TextKind.SOURCE, ()))
         others = (
-            text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(Place.OTHER, ())
+            text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(TextKind.OTHER, ())
         )
-        return texts | {Place.SOURCE: [*map(encoded, sources)], Place.OTHER: [*map(encoded, others)]}
+        return texts | {TextKind.SOURCE: [*map(encoded, sources)], TextKind.OTHER: [*map(encoded, others)]}
 
 
 def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
     without_found(redactor, [*_passages(lines)], whole_lines=True)
     texts = {place: without_quoted(redactor.settings.lines, texts[place]) for place in texts}
-    texts = {place: without_found(redactor, texts[place], whole_lines=place is Place.LINE) for place in texts}
-    return {place: without_known(redactor.known, texts[place], whole_lines=place is Place.LINE) for place in texts}
+    texts = {place: without_found(redactor, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
+    return {place: without_known(redactor.known, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
 
 
 def _passages(lines: Iterable[Evidence]) -> Iterator[bytes]:

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from collectors.redaction.mask_texts import BETWEEN
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, NetworkFacts, StackFacts
-from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.system_facts import SystemFacts
-from ha_report.masking.texts import Place, Texts, encoded
+from ha_report.incident.cluster_config.lookups import known_nodes
+from ha_report.incident.model.configuration import MachineFacts, NetworkFacts, StackFacts
+from ha_report.incident.model.node_system import SystemFacts
+from ha_report.masking.text_fields import TextKind, Texts, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
@@ -73,7 +73,7 @@ def _hosts(incident: Incident) -> Iterator[str | None]:
 
 def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
     """Return the texts with pseudonyms, also for the names that only they have."""
-    joined = {place: BETWEEN.join(texts[place]) for place in texts if texts[place] and place is not Place.VERSION}
+    joined = {place: BETWEEN.join(texts[place]) for place in texts if texts[place] and place is not TextKind.VERSION}
     for text in joined.values():
         pseudonyms.learn_anywhere(text)
     return texts | {place: pseudonyms.replaced(text).split(BETWEEN) for place, text in joined.items()}

@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from collectors.redaction.settings.masking import joined
 from collectors.redaction.settings.sections import JOINED
-from ha_report.incident.configuration import MachineFacts
-from ha_report.incident.configuration_lookups import configurations, known_nodes
-from ha_report.incident.phrases import shortened
-from ha_report.incident.system_facts import ConfigFile, SystemFacts, UnitSetting
-from ha_report.masking.texts import encoded
+from ha_report.incident.cluster_config.lookups import configurations, known_nodes
+from ha_report.incident.model.configuration import MachineFacts
+from ha_report.incident.model.node_system import ConfigFile, SystemFacts, UnitSetting
+from ha_report.incident.wording.phrases import shortened
+from ha_report.masking.text_fields import encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.mask_file import Redactor
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence
+    from ha_report.incident.model.core import Evidence
 
 MOST_CONTINUED = 100  # lines of a setting of a unit
 MOST_PROCESSES = 20_000  # lines above a quoted one in which the head of its list is looked for

@@ -3,17 +3,17 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.elements import Document
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.placement.cib.elements import IndexedCib
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Location, Node, Order, Resource
 
 
 @dataclass(eq=False, repr=False)
-class Moment:
+class ClusterModel:
     """The whole cluster at one time."""
 
-    document: Document
+    document: IndexedCib
     now: datetime
     options: dict[str, str] = field(default_factory=dict)
     nodes: list[Node] = field(default_factory=list)

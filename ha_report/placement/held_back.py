@@ -4,15 +4,15 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.placement.assignment.assign import is_worn_out
 from ha_report.placement.cib.values import INFINITY, is_true
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Resource, holders
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Resource, ResourceKind, holders
 from ha_report.placement.reasons.reason import shown_name
 from ha_report.placement.reasons.settings import setting_reasons
 
 _FOR_ALL_RESOURCES = ("stop-all", "maintenance-mode", "no-fence-device")
 
 
-def instances_by_name(moment: Moment) -> dict[str, list[Resource]]:
+def instances_by_name(moment: ClusterModel) -> dict[str, list[Resource]]:
     """Return the configured primitives and bundles by name, each with its instances."""
     found: dict[str, list[Resource]] = {}
     for resource in _running_parts(moment.resources):
@@ -23,20 +23,20 @@ def instances_by_name(moment: Moment) -> dict[str, list[Resource]]:
 
 def _running_parts(resources: Iterable[Resource]) -> Iterator[Resource]:
     for resource in resources:
-        if resource.children and resource.kind != Kind.BUNDLE:
+        if resource.children and resource.kind != ResourceKind.BUNDLE:
             yield from _running_parts(resource.children)
-        elif resource.kind in (Kind.PRIMITIVE, Kind.BUNDLE):
+        elif resource.kind in (ResourceKind.PRIMITIVE, ResourceKind.BUNDLE):
             yield resource
 
 
-def is_held_back(moment: Moment, instances: Iterable[Resource]) -> bool:
+def is_held_back(moment: ClusterModel, instances: Iterable[Resource]) -> bool:
     """Return whether a resource runs nowhere, or is kept from a node by its settings, constraints or failures."""
-    parts = [part for instance in instances for part in instance.walk() if part.kind == Kind.PRIMITIVE]
+    parts = [part for instance in instances for part in instance.walk() if part.kind == ResourceKind.PRIMITIVE]
     runs = any(node.online and not node.unclean for part in parts for node in part.active_on)
     return not runs or any(_is_restricted(moment, part) for part in parts)
 
 
-def _is_restricted(moment: Moment, resource: Resource) -> bool:
+def _is_restricted(moment: ClusterModel, resource: Resource) -> bool:
     return (
         bool(resource.bans)
         or resource.lock_node is not None
@@ -53,6 +53,6 @@ def _bans_nodes(resource: Resource) -> bool:
     )
 
 
-def _failed_too_often(moment: Moment, resource: Resource) -> bool:
+def _failed_too_often(moment: ClusterModel, resource: Resource) -> bool:
     failed = (node for node in moment.nodes if any(name.startswith("fail-count") for name in node.attributes))
     return any(is_worn_out(moment, resource, node) for node in failed)

@@ -3,18 +3,18 @@
 Source: `pcmk_write_ticket_atomic()` of booth, which records the site that holds a ticket as its `owner`.
 """
 
-from ha_report.incident.changes.change import TICKET
-from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import TICKET
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
-from ha_report.incident.facts.listing import facts_of, of_resource
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_down_now, promoted_nowhere
 from ha_report.incident.history.service_state import ServiceState, impaired_resources, service_state
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.moments import latest
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, links_of, roots_of_reason
+from ha_report.placement.cib_at_time import latest
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, roots_of_reason
 
 NO_OWNER = ("0", "-1")
 _NEVER_THERE = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
@@ -44,7 +44,7 @@ def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     return found
 
 
-def _intended_reason(incident: Incident, name: str, answers: list[Answer]) -> Reason | None:
+def _intended_reason(incident: Incident, name: str, answers: list[PlacementAnswer]) -> Reason | None:
     """Return the schedule or ticket that keeps a resource from each node on which it could ever run."""
     found = None
     for answer in answers:
@@ -57,7 +57,7 @@ def _intended_reason(incident: Incident, name: str, answers: list[Answer]) -> Re
     return found
 
 
-def _is_scheduled_for(answer: Answer, answers: list[Answer]) -> bool:
+def _is_scheduled_for(answer: PlacementAnswer, answers: list[PlacementAnswer]) -> bool:
     """Say whether a schedule bans the other nodes, and only its own state keeps the resource from this one."""
     own = {root.kind for reason in answer.reasons for root in roots_of_reason(reason)}
     kinds = {root.kind for other in answers for reason in other.reasons for root in roots_of_reason(reason)}
@@ -73,8 +73,8 @@ def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
 
 def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
     """Say whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
-    runs = of_resource(incident, name, Kind.RAN)
-    if any(down.lasts and down.how == "failure" for down in of_resource(incident, name, Kind.DOWN)):
+    runs = of_resource(incident, name, FactKind.RAN)
+    if any(down.lasts and down.how == "failure" for down in of_resource(incident, name, FactKind.DOWN)):
         return True
     constraints = {link.element for link in links_of(reason)}
     edits = (change.time_us for change in changes_of(incident) if change.subject in constraints)
@@ -89,12 +89,12 @@ def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
         return False
     if "owner" in recorded:
         return recorded["owner"] not in NO_OWNER and not _was_lost(incident, ticket)
-    return "last-granted" not in recorded and not of_resource(incident, name, Kind.RAN)
+    return "last-granted" not in recorded and not of_resource(incident, name, FactKind.RAN)
 
 
 def _was_lost(incident: Incident, ticket: str) -> bool:
     """Say whether this site held a ticket until booth reported an error, or somebody revoked it behind booth's back."""
-    held = [fact for fact in facts_of(incident, Kind.TICKET) if fact.detail == ticket]
+    held = [fact for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket]
     changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]
     if changes and changes[-1].user and "crm_ticket" in (changes[-1].command or ""):
         return True

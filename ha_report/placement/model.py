@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.placement.cib.values import INFINITY, added
 
 if TYPE_CHECKING:
-    from ha_report.incident.cib_tree import Element
+    from ha_report.incident.cluster_config.cib_tree import Element
 
 
 class Role(IntEnum):
@@ -34,7 +34,7 @@ class Probes(IntEnum):
     EXCLUSIVE = 2
 
 
-class Kind(IntEnum):
+class ResourceKind(IntEnum):
     """The kinds of resources, in the order in which the scheduler compares them."""
 
     PRIMITIVE = 1
@@ -103,7 +103,7 @@ class Node:
         return self.online and not (self.shutdown or self.unclean or self.standby or self.maintenance)
 
 
-class Place:
+class NodeScore:
     """A node as one resource sees it."""
 
     __slots__ = ("count", "node", "probes", "score")
@@ -115,9 +115,9 @@ class Place:
         self.probes = probes
         self.count = count  # instances that go there
 
-    def copy(self) -> Place:
+    def copy(self) -> NodeScore:
         """Return a copy, so that a trial does not change the original."""
-        return Place(self.node, self.score, self.probes, self.count)
+        return NodeScore(self.node, self.score, self.probes, self.count)
 
     @property
     def is_open(self) -> bool:
@@ -125,7 +125,7 @@ class Place:
         return self.score >= 0 and self.node.is_available
 
 
-Places = dict[str, Place]
+Places = dict[str, NodeScore]
 
 
 def copied(places: Places) -> Places:
@@ -153,7 +153,7 @@ class Replica:
 class Resource:
     """A resource; an instance of a clone is one, too."""
 
-    def __init__(self, name: str, element: Element, kind: Kind, parent: Resource | None) -> None:
+    def __init__(self, name: str, element: Element, kind: ResourceKind, parent: Resource | None) -> None:
         """Start as a resource of which only the id is known."""
         self.id, self.element, self.kind, self.parent = name, element, kind, parent
         self.children: list[Resource] = []
@@ -224,7 +224,7 @@ class Resource:
     def top(self) -> Resource:
         """The outermost resource that holds this one; what runs in a bundle ends below the bundle."""
         found = self
-        while found.parent is not None and found.parent.kind != Kind.BUNDLE:
+        while found.parent is not None and found.parent.kind != ResourceKind.BUNDLE:
             found = found.parent
         return found
 
@@ -242,7 +242,7 @@ class Resource:
     @property
     def is_bundled(self) -> bool:
         """Whether it belongs to a bundle."""
-        return self.outermost.kind == Kind.BUNDLE
+        return self.outermost.kind == ResourceKind.BUNDLE
 
     @property
     def needs_fencing(self) -> bool:
@@ -291,7 +291,7 @@ class Resource:
             inner.add_score(node, score)
         place = self.places.get(node.id)
         if place is None:
-            place = self.places[node.id] = Place(node, node.score, node.probes)
+            place = self.places[node.id] = NodeScore(node, node.score, node.probes)
         place.score = added(place.score, score)
 
 

@@ -4,24 +4,24 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.facts.listing import of_node
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.history.stays import moves as moves_of_history
+from ha_report.incident.facts.all_facts import of_node
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.run_intervals import moves as moves_of_history
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source, base_name
-from ha_report.incident.story.steps import common_reason
+from ha_report.incident.model.core import Event, Source, base_name
+from ha_report.incident.story.build_story import common_reason
 from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, began
+from ha_report.placement.cib_at_time import evaluated, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
-from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
 from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, Situation
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_ENDS = (Kind.ABSENT, Kind.FENCED, Kind.STANDBY)  # after which a node runs nothing
+_ENDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
@@ -159,7 +159,7 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
     """Return what happened to a resource or its node just before the scheduler's decision."""
     found = [
         fact
-        for fact in of_node(incident, node or "", Kind.FAILED, *_ENDS)
+        for fact in of_node(incident, node or "", FactKind.FAILED, *_ENDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _ENDS or fact.resource in names)
     ]

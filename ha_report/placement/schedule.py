@@ -6,16 +6,16 @@ lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/
 
 from datetime import datetime, timezone
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.assignment.assign import Assigner, is_worn_out
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import strategy
+from ha_report.placement.assignment.choose_node import sorted_places
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores
-from ha_report.placement.assignment.settle import sorted_places
 from ha_report.placement.cib.bundles import read_bundle
 from ha_report.placement.cib.colocations import add_implied_colocations, read_colocation
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
-from ha_report.placement.cib.elements import Document, Implied, add_settings, children, implied_settings
+from ha_report.placement.cib.elements import Implied, IndexedCib, add_settings, children, implied_settings
 from ha_report.placement.cib.history import read_status
 from ha_report.placement.cib.nodes import add_node, connect, read_nodes
 from ha_report.placement.cib.options import health_scores, is_on, option, quorum_policy
@@ -23,8 +23,8 @@ from ha_report.placement.cib.orders import read_order
 from ha_report.placement.cib.resources import KINDS, is_connection, read_resource
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, added, is_true, score_of, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Location, Node, Place, Probes, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Location, Node, NodeScore, Probes, Resource, ResourceKind, Role
 from ha_report.placement.reasons.reason import Situation
 
 _LAST_TIME = 253_402_300_800  # the year 10000, in seconds since 1970
@@ -32,21 +32,21 @@ _LARGE = 10_000  # resources times nodes: from here, the scores that decide noth
 _GUEST = {"remote-allow-migrate": "allow-migrate", "is-managed": "is-managed"}
 
 
-def evaluate(root: Element, now: datetime | None = None) -> tuple[Moment, Assigner]:
+def evaluate(root: Element, now: datetime | None = None) -> tuple[ClusterModel, Assigner]:
     """Evaluate a CIB for the time at which the scheduler had it, or else for `now`."""
     recorded = whole_number(root.attrib.get("execution-date"))
     if recorded is not None and 0 <= recorded < _LAST_TIME:
         now = datetime.fromtimestamp(recorded, now.tzinfo if now else timezone.utc)
-    moment = read_moment(Document(root), now or datetime.now(timezone.utc))
+    moment = read_moment(IndexedCib(root), now or datetime.now(timezone.utc))
     return moment, assign_all(moment, with_all_scores=len(moment.by_id) * len(moment.nodes) < _LARGE)
 
 
-def situation_of(moment: Moment, assigner: Assigner) -> Situation:
+def situation_of(moment: ClusterModel, assigner: Assigner) -> Situation:
     """Return a decided moment with what cannot start yet."""
     return Situation(moment, assigner, find_blocks(moment))
 
 
-def assign_all(moment: Moment, *, with_all_scores: bool = True) -> Assigner:
+def assign_all(moment: ClusterModel, *, with_all_scores: bool = True) -> Assigner:
     """Apply the constraints, and decide where each resource goes."""
     assigner = Assigner(moment, with_all_scores=with_all_scores)
     _apply_constraints(moment)
@@ -63,9 +63,9 @@ def assign_all(moment: Moment, *, with_all_scores: bool = True) -> Assigner:
     return assigner
 
 
-def read_moment(document: Document, now: datetime) -> Moment:
+def read_moment(document: IndexedCib, now: datetime) -> ClusterModel:
     """Read options, nodes, resources and their states."""
-    moment = Moment(document, now)
+    moment = ClusterModel(document, now)
     moment.quorate = is_true(document.root.attrib.get("have-quorum"))
     config = document.section("configuration", "crm_config")
     add_settings(
@@ -81,7 +81,7 @@ def read_moment(document: Document, now: datetime) -> Moment:
     return moment
 
 
-def _read_resources(moment: Moment) -> None:
+def _read_resources(moment: ClusterModel) -> None:
     elements = list(children(moment.document.section("configuration", "resources"), *KINDS))
     elements += [guest for element in elements for guest in _guests(element)]
     for element in elements:
@@ -114,7 +114,7 @@ def _guests(element: Element) -> list[Element]:
     return found
 
 
-def _join_with_launcher(moment: Moment, resource: Resource) -> None:
+def _join_with_launcher(moment: ClusterModel, resource: Resource) -> None:
     """Join what runs inside another resource with this one."""
     for inner in resource.walk():
         name = inner.meta.get("container")
@@ -123,7 +123,7 @@ def _join_with_launcher(moment: Moment, resource: Resource) -> None:
             inner.run_inside(launcher)
 
 
-def _apply_constraints(moment: Moment) -> None:
+def _apply_constraints(moment: ClusterModel) -> None:
     """Apply all that decides on nodes before any resource is assigned."""
     _read_health(moment)
     readers = {
@@ -150,7 +150,7 @@ def _apply_constraints(moment: Moment) -> None:
             _apply_exclusive_discovery(resource, node)
 
 
-def _read_health(moment: Moment) -> None:
+def _read_health(moment: ClusterModel) -> None:
     """Add the health of nodes to the scores of all resources."""
     colours = health_scores(moment.options)
     if colours is None:
@@ -167,12 +167,12 @@ def _read_health(moment: Moment) -> None:
                 add_location(moment, Location("node-health", resource, {node.id: health}, {node.id: node}))
 
 
-def _lock(moment: Moment, resource: Resource) -> None:
+def _lock(moment: ClusterModel, resource: Resource) -> None:
     """Keep a resource for the node that was shut down while it ran there (shutdown-lock)."""
-    if resource.kind == Kind.GROUP:
+    if resource.kind == ResourceKind.GROUP:
         for member in resource.children:
             _lock(moment, member)
-    if resource.kind != Kind.PRIMITIVE or resource.is_fence_device or resource.is_connection:
+    if resource.kind != ResourceKind.PRIMITIVE or resource.is_fence_device or resource.is_connection:
         return
     if resource.lock_node is not None and resource.active_on:
         resource.lock_node = None
@@ -189,8 +189,8 @@ def _apply_location(resource: Resource, location: Location, *, with_scores: bool
         for identifier, score in location.scores.items():
             _add_score(resource, location, identifier, score if with_scores else 0)
     for number, inner in enumerate(resource.children):
-        is_led = resource.kind == Kind.GROUP and resource.colocated and number > 0
-        if resource.kind != Kind.BUNDLE or inner.is_container or inner.element.attrib.get("type") == "IPaddr2":
+        is_led = resource.kind == ResourceKind.GROUP and resource.colocated and number > 0
+        if resource.kind != ResourceKind.BUNDLE or inner.is_container or inner.element.attrib.get("type") == "IPaddr2":
             _apply_location(inner, location, with_scores=with_scores and not is_led)
         elif inner is resource.child and location.role in (Role.UNPROMOTED, Role.PROMOTED):
             _apply_location(inner, location, with_scores=with_scores)
@@ -200,7 +200,7 @@ def _apply_location(resource: Resource, location: Location, *, with_scores: bool
 def _add_score(resource: Resource, location: Location, identifier: str, score: int) -> None:
     place = resource.places.get(identifier)
     if place is None:
-        place = resource.places[identifier] = Place(location.nodes[identifier], score)
+        place = resource.places[identifier] = NodeScore(location.nodes[identifier], score)
     else:
         place.score = added(place.score, score)
     if place.probes < location.probes:
@@ -208,7 +208,7 @@ def _add_score(resource: Resource, location: Location, identifier: str, score: i
         place.probes = location.probes
 
 
-def _apply_stickiness(moment: Moment, resource: Resource) -> None:
+def _apply_stickiness(moment: ClusterModel, resource: Resource) -> None:
     """Prefer the node on which a resource runs."""
     if resource.children:
         for inner in resource.children:
@@ -219,7 +219,7 @@ def _apply_stickiness(moment: Moment, resource: Resource) -> None:
             resource.add_score(node, resource.stickiness)
 
 
-def _apply_threshold(moment: Moment, resource: Resource, node: Node) -> None:
+def _apply_threshold(moment: ClusterModel, resource: Resource, node: Node) -> None:
     if resource.children:
         for inner in resource.children:
             _apply_threshold(moment, inner, node)
@@ -237,12 +237,12 @@ def _apply_exclusive_discovery(resource: Resource, node: Node) -> None:
         place.score = -INFINITY
 
 
-def _sort_resources(moment: Moment) -> None:
+def _sort_resources(moment: ClusterModel) -> None:
     """Sort resources for the strategies that use capacity: those that matter most are assigned first.
 
     That is by priority, then by the score of the node where a resource runs, then by those of the best nodes.
     """
-    all_places = {node.id: Place(node, node.score) for node in moment.nodes}
+    all_places = {node.id: NodeScore(node, node.score) for node in moment.nodes}
     nodes = [place.node.id for place in sorted_places(all_places, None, strategy(moment))]
 
     def key(resource: Resource) -> tuple[int, ...]:

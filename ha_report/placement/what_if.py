@@ -6,11 +6,11 @@ Source: Pacemaker's lib/pacemaker/pcmk_injections.c, with which crm_simulate doe
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, child, children, implied_settings
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Node, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, Resource, ResourceKind, Role
 
 NO_LINE = 0  # of what stands in no file
 _ONLINE = {"in_ccm": "true", "crmd": "online", "join": "member", "expected": "member"}
@@ -18,7 +18,7 @@ _LOST = {"in_ccm": "false", "crmd": "offline", "join": "down"}
 _NOT_RUNNING = 7
 
 
-class Failure(NamedTuple):
+class SimulatedFailure(NamedTuple):
     """An operation that fails on a node so often that its fail count is INFINITY."""
 
     resource: Resource
@@ -73,7 +73,7 @@ def without_node(root: Element, node: Node, *, keeps_quorum: bool = True) -> Ele
     return after if keeps_quorum else changed(after, None, **{"have-quorum": "0", "no-quorum-panic": "1"})
 
 
-def with_failure(root: Element, failure: Failure) -> Element:
+def with_failure(root: Element, failure: SimulatedFailure) -> Element:
     """Return the CIB after an operation has failed; after a start, the cluster has stopped the resource again."""
     name = failure.resource.history_id or failure.resource.id
     results = [(failure.task, failure.interval_ms, failure.rc), *([("stop", 0, 0)] if failure.task == "start" else [])]
@@ -107,7 +107,7 @@ def _with_attributes(state: Element, values: dict[str, str]) -> Element:
     return changed_at(state, path, lambda holder: changed(holder, [*pairs, *holder.children])) if pairs else state
 
 
-def all_online(root: Element, moment: Moment) -> Element:
+def all_online(root: Element, moment: ClusterModel) -> Element:
     """Return a CIB without a status as if all nodes had joined, and any instance could be promoted."""
     promotable = (part for top in moment.resources for part in top.walk() if part.promotable and not part.children)
     scores = {f"master-{part.element.attrib['id']}": "1" for part in promotable}
@@ -121,7 +121,7 @@ def all_online(root: Element, moment: Moment) -> Element:
 def with_started(root: Element, resources: Iterable[Resource]) -> Element:
     """Return the CIB after resources were started, and promoted, where they are assigned."""
     for resource in resources:
-        if resource.kind == Kind.PRIMITIVE and resource.assigned_to is not None:
+        if resource.kind == ResourceKind.PRIMITIVE and resource.assigned_to is not None:
             root = _with_start(root, resource, resource.assigned_to)
     return root
 
@@ -131,14 +131,16 @@ def _with_start(root: Element, resource: Resource, node: Node) -> Element:
     return _with_state(root, node, lambda state: _with_results(state, resource.id, results))
 
 
-def without_idle_probes(root: Element, moment: Moment) -> Element:
+def without_idle_probes(root: Element, moment: ClusterModel) -> Element:
     """Return a CIB without the probes that found a resource stopped, where these decide nothing.
 
     They are most of the status of a large cluster.  They count for clones, and on nodes that are joining.
     """
     if any(node.pending for node in moment.nodes):
         return root
-    single = {part.id for top in moment.resources if top.kind < Kind.CLONE and not top.removed for part in top.walk()}
+    single = {
+        part.id for top in moment.resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
+    }
 
     def counts(entry: Element) -> bool:
         is_plain = entry.attrib.get("id") in single and "shutdown-lock" not in entry.attrib

@@ -7,8 +7,8 @@ Sources: Pacemaker Explained ("Resource Templates", "Rules"); lib/pengine/unpack
 import re
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.incident.model.core import Source
 from ha_report.placement.cib import values
 
 MOST_IMPORTANT_SET = "cib-bootstrap-options"  # its values take precedence over those of other property sets

@@ -8,11 +8,11 @@ and `master_slave`.
 from collections.abc import Callable
 from dataclasses import replace
 
-from ha_report.incident.configuration import Configuration
+from ha_report.incident.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
 from parsers.configuration.cib_constraints import take_colocation, take_location, take_order, take_ticket
 from parsers.configuration.cib_elements import CibDocument
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 FORMAT = "cib"
 
@@ -28,7 +28,7 @@ _KINDS = {
 _CONTAINERS = ("docker", "podman", "rkt")
 
 
-def read(root: Element, file: str) -> Configuration:
+def read(root: XmlElement, file: str) -> Configuration:
     """Return the configuration in a CIB or a part of it, such as its resources."""
     builder = ConfigurationBuilder(FORMAT, file)
     document = CibDocument(builder, root)
@@ -39,7 +39,7 @@ def read(root: Element, file: str) -> Configuration:
     return replace(builder.build(), is_cut_off=(root.find("configuration") or root).is_cut_off)
 
 
-def take(element: Element, document: CibDocument) -> None:
+def take(element: XmlElement, document: CibDocument) -> None:
     """Read an element of the configuration and its descendants, if its kind is kept."""
     if element.tag in _KINDS:
         for resource in element.iter(*_KINDS):
@@ -48,7 +48,7 @@ def take(element: Element, document: CibDocument) -> None:
         reader(element, document)
 
 
-def _settings(holder: Element, tag: str, document: CibDocument) -> Settings:
+def _settings(holder: XmlElement, tag: str, document: CibDocument) -> Settings:
     """Return the settings in the sets `tag` of an element."""
     settings = Settings()
     for child in holder.findall(tag):
@@ -56,7 +56,7 @@ def _settings(holder: Element, tag: str, document: CibDocument) -> Settings:
     return settings
 
 
-def _add_set(element: Element, settings: Settings, document: CibDocument) -> None:
+def _add_set(element: XmlElement, settings: Settings, document: CibDocument) -> None:
     ruled = element.find("rule") is not None
     for entry in element.iter("nvpair"):
         pair = document.resolve(entry)
@@ -65,7 +65,7 @@ def _add_set(element: Element, settings: Settings, document: CibDocument) -> Non
             settings.add(name, value, document.source(pair), ruled=ruled)
 
 
-def _take_resource(element: Element, document: CibDocument) -> None:
+def _take_resource(element: XmlElement, document: CibDocument) -> None:
     name = element.get("id")
     if not name:
         return
@@ -80,18 +80,18 @@ def _take_resource(element: Element, document: CibDocument) -> None:
     _add_operations(element, draft, document)
 
 
-def _agent(element: Element) -> str | None:
+def _agent(element: XmlElement) -> str | None:
     parts = [part for name in ("class", "provider", "type") if (part := element.get(name))]
     return ":".join(parts) if element.get("type") and element.tag in ("primitive", "template") else None
 
 
-def _add_attributes(element: Element, settings: Settings, document: CibDocument) -> None:
+def _add_attributes(element: XmlElement, settings: Settings, document: CibDocument) -> None:
     for name, value in element.attrib.items():
         if name != "id":
             settings.add(name, value, document.source(element))
 
 
-def _add_operations(element: Element, draft: ResourceDraft, document: CibDocument) -> None:
+def _add_operations(element: XmlElement, draft: ResourceDraft, document: CibDocument) -> None:
     for holder in element.findall("operations"):
         for entry in document.resolve(holder).findall("op"):
             attributes = {
@@ -102,26 +102,26 @@ def _add_operations(element: Element, draft: ResourceDraft, document: CibDocumen
             draft.operations.append(operation(entry.get("name") or "", attributes, document.source(entry)))
 
 
-def _take_properties(element: Element, document: CibDocument) -> None:
+def _take_properties(element: XmlElement, document: CibDocument) -> None:
     settings = Settings()
     _add_set(document.resolve(element), settings, document)
     document.builder.property_sets.append((element.get("id") or "", settings))
 
 
-def _take_defaults(element: Element, document: CibDocument) -> None:
+def _take_defaults(element: XmlElement, document: CibDocument) -> None:
     builder = document.builder
     settings = builder.rsc_defaults if element.tag == "rsc_defaults" else builder.op_defaults
     for child in element.findall("meta_attributes"):
         _add_set(document.resolve(child), settings, document)
 
 
-def _take_node(element: Element, document: CibDocument) -> None:
+def _take_node(element: XmlElement, document: CibDocument) -> None:
     name = element.get("uname") or element.get("id")
     if name:
         document.builder.nodes[name] = _settings(element, "instance_attributes", document).values
 
 
-_READERS: dict[str, Callable[[Element, CibDocument], None]] = {
+_READERS: dict[str, Callable[[XmlElement, CibDocument], None]] = {
     "rsc_location": take_location,
     "rsc_colocation": take_colocation,
     "rsc_order": take_order,

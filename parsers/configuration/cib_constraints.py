@@ -5,15 +5,15 @@ Source: Pacemaker's xml/constraints-*.rng and rule-*.rng; crmsh's cliformat.py f
 
 from collections.abc import Iterator
 
-from ha_report.incident.configuration import Constraint
+from ha_report.incident.model.configuration import Constraint
 from parsers.configuration.builder import full_score
 from parsers.configuration.cib_elements import CibDocument
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 _EXPRESSIONS = ("expression", "date_expression", "rule", "rsc_expression", "op_expression")
 
 
-def take_location(element: Element, document: CibDocument) -> None:
+def take_location(element: XmlElement, document: CibDocument) -> None:
     """Read a location constraint; without a score of its own, it has that of its rules if they agree."""
     rules = list(element.findall("rule"))
     scores = {full_score(rule.get("score") or rule.get("score-attribute")) for rule in rules}
@@ -24,7 +24,7 @@ def take_location(element: Element, document: CibDocument) -> None:
     _add_constraint(element, document, "location", words, score, node or _only_node(rules))
 
 
-def _subject(element: Element) -> list[str]:
+def _subject(element: XmlElement) -> list[str]:
     """Return the resources of a location constraint, as the crm shell writes them."""
     if pattern := element.get("rsc-pattern"):
         return [f"/{pattern}/"]
@@ -32,7 +32,7 @@ def _subject(element: Element) -> list[str]:
     return ["{", *sets, "}"] if sets else _resources(element)
 
 
-def _only_node(rules: list[Element]) -> str | None:
+def _only_node(rules: list[XmlElement]) -> str | None:
     """Return the node of a single rule that is true only there; None for other rules."""
     if len(rules) != 1 or len(rules[0].children) != 1:
         return None
@@ -41,7 +41,7 @@ def _only_node(rules: list[Element]) -> str | None:
     return expression.get("value") if is_of_name else None
 
 
-def _rule(rule: Element) -> str:
+def _rule(rule: XmlElement) -> str:
     """Return a rule as the crm shell writes it."""
     score = rule.get("score") or rule.get("score-attribute")
     role = [f"$role={rule.get('role')}"] if rule.get("role") else []
@@ -50,7 +50,7 @@ def _rule(rule: Element) -> str:
     return " ".join([*role, f"{score}:" if score else "", link.join(expressions)]).strip()
 
 
-def _expression(element: Element) -> str:
+def _expression(element: XmlElement) -> str:
     if element.tag == "expression":
         parts = [part for name in ("attribute", "operation", "value") if (part := element.get(name))]
         return " ".join(parts if element.get("value") else reversed(parts))
@@ -64,14 +64,14 @@ def _expression(element: Element) -> str:
     return " ".join([element.tag.removesuffix("_expression"), operation, *pairs])
 
 
-def take_colocation(element: Element, document: CibDocument) -> None:
+def take_colocation(element: XmlElement, document: CibDocument) -> None:
     """Read which resources run together, or never together."""
     score = full_score(element.get("score"))
     pair = [_resource(element, "rsc", "rsc-role"), _resource(element, "with-rsc", "with-rsc-role")]
     _add_constraint(element, document, "colocation", [f"{score}:" if score else "", *pair, *_sets(element)], score)
 
 
-def take_order(element: Element, document: CibDocument) -> None:
+def take_order(element: XmlElement, document: CibDocument) -> None:
     """Read the order in which resources start, stop or are promoted."""
     kind = element.get("kind") or full_score(element.get("score"))
     pair = [_resource(element, "first", "first-action"), _resource(element, "then", "then-action")]
@@ -79,23 +79,23 @@ def take_order(element: Element, document: CibDocument) -> None:
     _add_constraint(element, document, "order", [f"{kind}:" if kind else "", *pair, *_sets(element), *options], kind)
 
 
-def take_ticket(element: Element, document: CibDocument) -> None:
+def take_ticket(element: XmlElement, document: CibDocument) -> None:
     """Read which resources may run only while this cluster has a ticket."""
     options = _option(element, "loss-policy")
     words = [f"{element.get('ticket') or ''}:", _resource(element, "rsc", "rsc-role"), *_sets(element), *options]
     _add_constraint(element, document, "ticket", words, None)
 
 
-def _resource(element: Element, id_name: str, role_name: str) -> str:
+def _resource(element: XmlElement, id_name: str, role_name: str) -> str:
     """Return `id:role`, or the part of it that the element has."""
     return ":".join(part for name in (id_name, role_name) if (part := element.get(name)))
 
 
-def _option(element: Element, name: str) -> list[str]:
+def _option(element: XmlElement, name: str) -> list[str]:
     return [f"{name}={value}"] if (value := element.get(name)) else []
 
 
-def _sets(element: Element) -> list[str]:
+def _sets(element: XmlElement) -> list[str]:
     """Return the resource sets of a constraint; brackets enclose those whose order is free."""
     parts: list[str] = []
     for resource_set in element.findall("resource_set"):
@@ -106,18 +106,18 @@ def _sets(element: Element) -> list[str]:
     return parts
 
 
-def _members(resource_set: Element) -> Iterator[str]:
+def _members(resource_set: XmlElement) -> Iterator[str]:
     return (name for entry in resource_set.findall("resource_ref") if (name := entry.get("id")))
 
 
-def _resources(element: Element) -> list[str]:
+def _resources(element: XmlElement) -> list[str]:
     named = [element.get(name) or "" for name in ("rsc", "with-rsc", "first", "then")]
     in_sets = [name for resource_set in element.findall("resource_set") for name in _members(resource_set)]
     return [name for name in (*named, *in_sets) if name]
 
 
 def _add_constraint(
-    element: Element, document: CibDocument, kind: str, words: list[str], score: str | None, node: str | None = None
+    element: XmlElement, document: CibDocument, kind: str, words: list[str], score: str | None, node: str | None = None
 ) -> None:
     words = ["rsc_ticket" if kind == "ticket" else kind, element.get("id") or "", *words]
     text = " ".join(word for word in words if word)

@@ -1,24 +1,24 @@
 """Reads values, references and places of elements in a CIB, for the readers of its sections."""
 
-from ha_report.incident import cib_tree
-from ha_report.incident.model import Source
+from ha_report.incident.cluster_config import cib_tree
+from ha_report.incident.model.core import Source
 from parsers.configuration.builder import ConfigurationBuilder
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 
 class CibDocument:
     """A document whose configuration is read: where its elements stand, and what they refer to."""
 
-    def __init__(self, builder: ConfigurationBuilder, root: Element, lines_before: int = 0) -> None:
+    def __init__(self, builder: ConfigurationBuilder, root: XmlElement, lines_before: int = 0) -> None:
         self.builder = builder
         self.by_id = {element.attrib["id"]: element for element in root.iter() if "id" in element.attrib}
         self.lines_before = lines_before  # lines of the file above the document
 
-    def source(self, element: Element) -> Source:
+    def source(self, element: XmlElement) -> Source:
         """Return the place of an element."""
         return self.builder.source(element.line + self.lines_before)
 
-    def resolve(self, element: Element) -> Element:
+    def resolve(self, element: XmlElement) -> XmlElement:
         """Return the element that `element` refers to; the element itself if it refers to none."""
         return self.by_id.get(element.get("id-ref") or "", element)
 

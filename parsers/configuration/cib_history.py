@@ -7,14 +7,14 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 from collections.abc import Iterator, Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
+from ha_report.incident.model.core import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count
 from parsers.status.operation_results import is_failure, split_key, status_text
 from parsers.status.printed_times import duration_ms, epoch_us
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 _FAIL_ATTRIBUTE = when_used(
     r"(?P<what>fail-count|last-failure)-(?P<resource>.+?)(?:#(?P<operation>[a-z_-]+)_(?P<interval>\d+))?"
@@ -48,7 +48,7 @@ def _sum(values: list[str]) -> str:
     return INFINITY if INFINITY in values else str(sum(map(int, values)))
 
 
-def _entries(root: Element, names: Mapping[str, str]) -> Iterator[tuple[Element, Element, str | None]]:
+def _entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, XmlElement, str | None]]:
     """Yield each entry of the history with its resource and node; `names` has the nodes' names by their ids."""
     for state in root.iter("node_state"):
         node = state.get("uname") or names.get(state.get("id") or "")
@@ -56,12 +56,12 @@ def _entries(root: Element, names: Mapping[str, str]) -> Iterator[tuple[Element,
             yield from ((entry, resource, node) for entry in resource.findall("lrm_rsc_op"))
 
 
-def failed_operations(root: Element, names: Mapping[str, str], file: str) -> list[OperationRecord]:
+def failed_operations(root: XmlElement, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
     return [record for entry in _entries(root, names) if (record := _record(*entry, file)) is not None]
 
 
-def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tuple[str, str], LastAction | None]:
+def last_actions(root: XmlElement, names: Mapping[str, str], file: str) -> dict[tuple[str, str], LastAction | None]:
     """Return the last start, stop or change of role that succeeded, for each resource and node in the history."""
     found: dict[tuple[str, str], LastAction | None] = {}
     for entry, resource, node in _entries(root, names):
@@ -76,13 +76,13 @@ def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tup
     return found
 
 
-def last_operation_us(root: Element) -> int | None:
+def last_operation_us(root: XmlElement) -> int | None:
     """Return the time of the latest entry in the history."""
     latest = max((integer(entry.get("last-rc-change")) or 0 for entry in root.iter("lrm_rsc_op")), default=0)
     return epoch_us(str(latest))
 
 
-def _record(entry: Element, resource: Element, node: str | None, file: str) -> OperationRecord | None:
+def _record(entry: XmlElement, resource: XmlElement, node: str | None, file: str) -> OperationRecord | None:
     """Return the record of a failure; None for any other result."""
     name, operation, interval_ms = _operation(entry, resource)
     rc, status, expected = integer(entry.get("rc-code")), integer(entry.get("op-status")), _expected(entry)
@@ -97,14 +97,14 @@ def _record(entry: Element, resource: Element, node: str | None, file: str) -> O
     )  # fmt: skip
 
 
-def _expected(entry: Element) -> int | None:
+def _expected(entry: XmlElement) -> int | None:
     """Return the result that the transition expected."""
     key = entry.get("transition-key") or (entry.get("transition-magic") or "").partition(";")[2]
     found = _TRANSITION_KEY.fullmatch(key)
     return int(found["expected"]) if found and int(found["expected"]) >= 0 else None
 
 
-def _operation(entry: Element, resource: Element) -> tuple[str, str, int]:
+def _operation(entry: XmlElement, resource: XmlElement) -> tuple[str, str, int]:
     """Return resource, operation and interval; the entry's id (`X_last_failure_0`) may not contain them."""
     key = split_key(entry.get("operation_key"))
     if key is not None:

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ha_report.incident.configuration import Configuration
-from ha_report.incident.model import (
+from ha_report.incident.model.configuration import Configuration
+from ha_report.incident.model.core import (
     ClusterFacts,
     NodeState,
     ResourceState,
@@ -19,19 +19,19 @@ from ha_report.incident.model import (
     TicketState,
     base_name,
 )
-from ha_report.placement.cib.elements import Document
+from ha_report.placement.cib.elements import IndexedCib
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role
 from ha_report.placement.cib.values import is_true, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Node, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, Resource, ResourceKind, Role
 from ha_report.placement.schedule import read_moment
 from ha_report.times import utc
 from parsers.configuration import cib_history, cib_tree
 from parsers.configuration.cib_elements import agent_of
 from parsers.status.nodes import NodeFlags
 from parsers.status.printed_times import epoch_us
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 # The role that crm_mon shows while an operation has not ended.
 _PENDING = {
@@ -45,13 +45,13 @@ _PENDING = {
 _OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of Heartbeat 2
 
 
-def moment_of(root: Element) -> Moment:
+def moment_of(root: XmlElement) -> ClusterModel:
     """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
     time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
-    return read_moment(Document(cib_tree.completed(root)), time or datetime.now(timezone.utc))
+    return read_moment(IndexedCib(cib_tree.completed(root)), time or datetime.now(timezone.utc))
 
 
-def read(root: Element, file: str, moment: Moment | None = None) -> Snapshot:
+def read(root: XmlElement, file: str, moment: ClusterModel | None = None) -> Snapshot:
     """Return the snapshot in a CIB or a part of it, such as its status section; `moment` is its state, if that is known."""
     moment = moment or moment_of(root)
     snapshot = Snapshot(file, "cib", epoch_us(root.get("execution-date")))
@@ -60,7 +60,7 @@ def read(root: Element, file: str, moment: Moment | None = None) -> Snapshot:
     snapshot.nodes = [_node(node) for node in moment.nodes if _is_listed(node)]
     snapshot.node_ids = {node.name: node.id for node in moment.nodes}
     snapshot.attributes = {node.name: pairs for node in moment.nodes if (pairs := _attributes(node))}
-    primitives = [part for top in moment.resources for part in top.walk() if part.kind == Kind.PRIMITIVE]
+    primitives = [part for top in moment.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
     snapshot.agents = {base_name(part.id): agent for part in primitives if (agent := agent_of(part.element))}
     if moment.document.section("configuration", "resources") is not None:
         snapshot.resources = list(dict.fromkeys(state for part in primitives for state in _states(part)))
@@ -88,7 +88,7 @@ def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
     return snapshot
 
 
-def _revision(root: Element, file: str) -> Revision | None:
+def _revision(root: XmlElement, file: str) -> Revision | None:
     epoch = whole_number(root.get("epoch"))
     if epoch is None or root.find("configuration") is None:
         return None
@@ -96,7 +96,7 @@ def _revision(root: Element, file: str) -> Revision | None:
     return Revision(epoch, written, node, client, user, Source(file, root.line))
 
 
-def _tickets(root: Element, file: str) -> Iterator[TicketState]:
+def _tickets(root: XmlElement, file: str) -> Iterator[TicketState]:
     status = root.find("status")
     tickets = status.find("tickets") if status else None
     for ticket in tickets.findall("ticket_state") if tickets else ():
@@ -124,7 +124,7 @@ def _only_of(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
     )
 
 
-def _facts(moment: Moment, root: Element) -> ClusterFacts:
+def _facts(moment: ClusterModel, root: XmlElement) -> ClusterFacts:
     name, stack, version = (
         None if (value := option(moment.options, key)) is None else str(value)
         for key in ("cluster-name", "cluster-infrastructure", "dc-version")
@@ -139,7 +139,7 @@ def _facts(moment: Moment, root: Element) -> ClusterFacts:
     )
 
 
-def _program(root: Element, version: str) -> str:
+def _program(root: XmlElement, version: str) -> str:
     """Return the program to which a version belongs: heartbeat 2, with a feature set below 3, or Pacemaker."""
     feature_sets = (element.get("crm_feature_set") for element in root.iter("cib", "lrm_rsc_op"))
     feature_set = next((text for text in feature_sets if text), "3")

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from ha_report.files.compression import DAMAGE, opened
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied
 from parsers.text import xml_tree
 
@@ -34,12 +34,12 @@ def read(path: Path) -> Element | None:
     return completed(root) if root is not None and root.tag == "cib" and not is_cut_off(root) else None
 
 
-def is_cut_off(root: xml_tree.Element) -> bool:
+def is_cut_off(root: xml_tree.XmlElement) -> bool:
     """Say whether a CIB ends before its last section does."""
     return (root.find("status") or root).is_cut_off
 
 
-def completed(root: xml_tree.Element) -> Element:
+def completed(root: xml_tree.XmlElement) -> Element:
     """Return a CIB of any version, or a part of one, in the shape that the scheduler reads.
 
     The attributes of Heartbeat 2 also get their later names, in `root` itself.

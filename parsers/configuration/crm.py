@@ -8,7 +8,7 @@ but not kept.  Source: crmsh's parse.py, ra.py (disambiguate_ra_type).
 from collections.abc import Sequence
 from itertools import pairwise
 
-from ha_report.incident.configuration import Configuration
+from ha_report.incident.model.configuration import Configuration
 from parsers.configuration import cib_configuration
 from parsers.configuration.builder import (
     MOST_IMPORTANT_SET,
@@ -24,8 +24,8 @@ from parsers.configuration.crm_syntax import (
     CONSTRAINTS,
     NOT_KEPT,
     RESOURCES,
-    Section,
-    Statement,
+    CrmSection,
+    CrmStatement,
     Word,
     rule_end,
     sections,
@@ -45,7 +45,7 @@ class _CrmDocument(ConfigurationBuilder):
     def __init__(self, file: str) -> None:
         super().__init__(FORMAT, file)
         self.sets: dict[str, list[Word]] = {}  # $id= of a set -> its words
-        self.operations: dict[str, list[Section]] = {}  # resource, or $id= of its operations
+        self.operations: dict[str, list[CrmSection]] = {}  # resource, or $id= of its operations
         self.pairs: dict[str, Word] = {}  # id of a single setting
 
 
@@ -63,7 +63,7 @@ def read(lines: Sequence[str], file: str) -> Configuration:
     return document.build()
 
 
-def _add_references(statement: Statement, document: _CrmDocument) -> None:
+def _add_references(statement: CrmStatement, document: _CrmDocument) -> None:
     """Collect the settings to which other statements may refer."""
     if statement.keyword == "xml":
         return
@@ -86,7 +86,7 @@ def _id(words: Sequence[Word], name: str = "$id") -> str | None:
     return next((pair[1] for word in words if (pair := word.pair) and pair[0] == name), None)
 
 
-def _take(statement: Statement, document: _CrmDocument) -> bool:
+def _take(statement: CrmStatement, document: _CrmDocument) -> bool:
     """Read a statement; return whether it is valid."""
     words, keyword = statement.words, statement.keyword
     if keyword == "xml":
@@ -108,7 +108,7 @@ def _take(statement: Statement, document: _CrmDocument) -> bool:
     return True
 
 
-def _take_xml(statement: Statement, builder: ConfigurationBuilder) -> bool:
+def _take_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
     """Read an XML element; empty lines replace those before it, so that its line numbers are those of the file."""
     text, last_line = "", statement.line
     for line, piece in statement.pieces:
@@ -121,7 +121,7 @@ def _take_xml(statement: Statement, builder: ConfigurationBuilder) -> bool:
     return True
 
 
-def _take_resource(statement: Statement, document: _CrmDocument) -> bool:
+def _take_resource(statement: CrmStatement, document: _CrmDocument) -> bool:
     """Read a primitive, template, group, clone or bundle."""
     parts = sections(statement.words)
     head = [word for word in parts[0].words if word.pair is None]
@@ -155,7 +155,7 @@ def _full_agent(agent: str) -> str:
     return f"stonith:{agent}" if agent.startswith("fence_") else f"ocf:heartbeat:{agent}"
 
 
-def _add_section(part: Section, draft: ResourceDraft, document: _CrmDocument) -> None:
+def _add_section(part: CrmSection, draft: ResourceDraft, document: _CrmDocument) -> None:
     """Add the settings and children in a section that is not about operations."""
     if part.name == "params" or (draft.kind == "bundle" and part.name in (*_CONTAINERS, "network")):
         _add_pairs(draft.parameters, part.words, document)
@@ -166,7 +166,7 @@ def _add_section(part: Section, draft: ResourceDraft, document: _CrmDocument) ->
         draft.children += [name for before, name in pairwise(bare) if before == "primitive"]
 
 
-def _add_operations(parts: Sequence[Section], draft: ResourceDraft, document: _CrmDocument) -> None:
+def _add_operations(parts: Sequence[CrmSection], draft: ResourceDraft, document: _CrmDocument) -> None:
     """Add the operations, including those of another resource to which the statement refers."""
     for part in parts:
         if part.name == "operations":
@@ -174,8 +174,8 @@ def _add_operations(parts: Sequence[Section], draft: ResourceDraft, document: _C
     _add_listed(parts, draft, document)
 
 
-def _add_listed(parts: Sequence[Section], draft: ResourceDraft, document: _CrmDocument) -> None:
-    operations: list[tuple[Section, Settings]] = []
+def _add_listed(parts: Sequence[CrmSection], draft: ResourceDraft, document: _CrmDocument) -> None:
+    operations: list[tuple[CrmSection, Settings]] = []
     for part in parts:
         if part.name == "op" and part.words:
             operations.append((part, Settings()))

@@ -12,10 +12,10 @@ Source: crmsh's parse.py (ConstraintParser, ResourceSet).
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Source
 from parsers.configuration.builder import full_score, without_role
-from parsers.configuration.crm_syntax import Statement, Word, rule_end
+from parsers.configuration.crm_syntax import CrmStatement, Word, rule_end
 
 _KINDS = {"collocation": "colocation", "rsc_ticket": "ticket"}  # where the keyword is not the kind
 
@@ -29,7 +29,7 @@ class _Rule(NamedTuple):
     expression: list[str]
 
 
-def constraint(statement: Statement, words: Sequence[Word], source: Source) -> Constraint:
+def constraint(statement: CrmStatement, words: Sequence[Word], source: Source) -> Constraint:
     """Return the constraint in a statement; `words` are those after its keyword, at least one."""
     kind = _KINDS.get(statement.keyword, statement.keyword)
     if kind == "location":
@@ -40,7 +40,7 @@ def constraint(statement: Statement, words: Sequence[Word], source: Source) -> C
     return Constraint(words[0].text, kind, score, statement.text, resources, None, source)
 
 
-def _location(statement: Statement, words: Sequence[Word], source: Source) -> Constraint:
+def _location(statement: CrmStatement, words: Sequence[Word], source: Source) -> Constraint:
     rest = words[1:]
     end = next(
         (index for index, word in enumerate(rest) if word.pair or _is_score(word) or word.text == "rule"), len(rest)

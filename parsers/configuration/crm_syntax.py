@@ -77,7 +77,7 @@ class Word(NamedTuple):
         return (name, value) if equals and name else None
 
 
-class Statement:
+class CrmStatement:
     """A statement, which may have several lines."""
 
     def __init__(self, keyword: str, line: int) -> None:
@@ -97,7 +97,7 @@ class Statement:
         return words[1:]
 
 
-class Section(NamedTuple):
+class CrmSection(NamedTuple):
     """A part of a statement, which begins with a word such as `params`; the part before the first one has no name."""
 
     name: str
@@ -113,17 +113,17 @@ def _unquoted(word: str) -> str:
     return (found["name"] or "") + (found["single"] or (found["double"] or "").replace('\\"', '"'))
 
 
-def statements(lines: Sequence[str], unknown: list[int]) -> list[Statement]:
+def statements(lines: Sequence[str], unknown: list[int]) -> list[CrmStatement]:
     """Return the statements; add the numbers of lines outside of statements to `unknown`."""
-    found: list[Statement] = []
-    current: Statement | None = None
+    found: list[CrmStatement] = []
+    current: CrmStatement | None = None
     for number, raw in enumerate(lines, start=1):
         text = _PROMPT.sub("", plain(raw).strip(), count=1)
         if not text or text.startswith("#"):
             continue
         first = text.split(maxsplit=1)[0].rstrip("\\").lower()
         if current is None or not _belongs(first, current):
-            current = Statement(first, number) if first in STATEMENTS else None
+            current = CrmStatement(first, number) if first in STATEMENTS else None
             found += [current] if current else []
         if current is not None:
             current.continues = text.endswith("\\")
@@ -133,19 +133,19 @@ def statements(lines: Sequence[str], unknown: list[int]) -> list[Statement]:
     return found
 
 
-def _belongs(first: str, current: Statement) -> bool:
+def _belongs(first: str, current: CrmStatement) -> bool:
     """Return whether a line belongs to `current`; a new statement does not, even after a stray backslash."""
     if first in STATEMENTS:
         return current.continues and current.keyword in ("bundle", *NOT_KEPT)
     return current.continues or first in SECTIONS or first == "rule" or "=" in first
 
 
-def sections(words: Sequence[Word]) -> list[Section]:
+def sections(words: Sequence[Word]) -> list[CrmSection]:
     """Return the sections; the first one, which has no name, may be empty."""
-    parts = [Section("", [], words[0].line if words else 0)]
+    parts = [CrmSection("", [], words[0].line if words else 0)]
     for word in words:
         if word.text.lower() in SECTIONS:
-            parts.append(Section(word.text.lower(), [], word.line))
+            parts.append(CrmSection(word.text.lower(), [], word.line))
         else:
             parts[-1].words.append(word)
     return parts

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Configuration
+from ha_report.incident.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
 from parsers.configuration.pcs_constraints import ConstraintSection
 from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_of, pair, pairs

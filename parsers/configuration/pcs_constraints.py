@@ -7,15 +7,15 @@
     start resource 'r_ip' then start resource 'r_app' (id: o_all)
       kind=Mandatory
 
-Sources: pcs 0.9.169, 0.10.8 and 0.11.1 constraint.py, rule.py; 0.12.3 pcs/cli/constraint/output/.
+Sources: pcs 0.9.169, 0.10.8 and 0.11.1 constraint.py, rule_definition.py; 0.12.3 pcs/cli/constraint/output/.
 """
 
 import re
 from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Source
 from parsers.configuration.builder import full_score
 from parsers.configuration.pcs_syntax import PcsLine, pairs
 

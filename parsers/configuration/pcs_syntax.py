@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 from parsers.configuration.builder import Settings
 from parsers.text.plain_text import plain
 

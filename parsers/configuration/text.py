@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Configuration
+from ha_report.incident.model.configuration import Configuration
 
 _PCS = when_used(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"

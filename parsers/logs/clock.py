@@ -13,8 +13,8 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.times import SECOND, instant
-from parsers.logs.formats import Stamp
-from parsers.logs.headers import Header, LineReader, microseconds, parse_stamp
+from parsers.logs.formats import LogTimestamp
+from parsers.logs.line_headers import LineHeader, LineReader, microseconds, parse_stamp
 
 DAY = 86_400 * SECOND
 QUARTER_S = 900  # zones differ by quarters of an hour
@@ -31,14 +31,14 @@ def _day_us(year: int, month: int, day: int) -> int:
     return calendar.timegm((year, month, day, 0, 0, 0)) * SECOND
 
 
-class Moment(NamedTuple):
+class LineTime(NamedTuple):
     """The time of one line."""
 
     time_us: int
     absolute: bool  # its zone is known
     dated: bool  # its year is known
 
-    def in_year(self, years: int) -> "Moment":
+    def in_year(self, years: int) -> "LineTime":
         """Return it moved by whole years, unless its year is known."""
         return self if self.dated else self._replace(time_us=add_years(self.time_us, years))
 
@@ -59,12 +59,12 @@ class FileClock:
     new_years: int = 0  # how many New Years have passed since the first line
     _minutes: dict[str, _Minute] = field(default_factory=dict)  # by their text
 
-    def read(self, stamp: Stamp) -> Moment:
+    def read(self, stamp: LogTimestamp) -> LineTime:
         """Return the moment of `stamp`, which may have no year and no zone."""
         return self._moment(stamp.year, self._naive_us(stamp), stamp.offset_s)
 
-    def read_text(self, second: str | None, fraction: str | None, offset_s: int | None) -> Moment | None:
-        """Return the moment of a time's parts (see parsers.logs.headers); None without one, or if no clock shows it."""
+    def read_text(self, second: str | None, fraction: str | None, offset_s: int | None) -> LineTime | None:
+        """Return the moment of a time's parts (see parsers.logs.line_headers); None without one, or if no clock shows it."""
         if not second or (seconds_us := _SECONDS.get(second[-2:])) is None:
             return None
         minute = self._minutes.get(second[:-2])
@@ -83,20 +83,20 @@ class FileClock:
         minute = self._minutes[text] = stamp.year, stamp.month, self._naive_us(stamp)
         return minute
 
-    def _naive_us(self, stamp: Stamp) -> int:
+    def _naive_us(self, stamp: LogTimestamp) -> int:
         day_us = _day_us(stamp.year or self._base_year(stamp.month), stamp.month, stamp.day)
         return day_us + stamp.second * SECOND + stamp.microsecond
 
-    def _moment(self, year: int, time_us: int, offset_s: int | None) -> Moment:
+    def _moment(self, year: int, time_us: int, offset_s: int | None) -> LineTime:
         if not year:
-            return Moment(time_us, False, False)
+            return LineTime(time_us, False, False)
         if self.latest_us is None or time_us > self.latest_us:
             self.latest_us = time_us
         if offset_s is None:
-            return Moment(time_us, False, True)
+            return LineTime(time_us, False, True)
         if offset_s not in self.offsets:
             self.offsets.append(offset_s)
-        return Moment(time_us - offset_s * SECOND, True, True)
+        return LineTime(time_us - offset_s * SECOND, True, True)
 
     def _base_year(self, month: int) -> int:
         """Return the year to count a line of this month in, after counting a New Year if one passed."""
@@ -129,7 +129,7 @@ class FileClock:
         return new_years
 
 
-def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, Header, Moment, str]]:
+def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, LineHeader, LineTime, str]]:
     """Yield the index, the header, the time and the message of each line of a log that has a time."""
     reader, clock = LineReader(), FileClock()
     for index, text in enumerate(lines):
@@ -147,7 +147,7 @@ def new_years_between(months: int) -> int:
     return (months <= -HALF_A_YEAR) - (months >= HALF_A_YEAR)
 
 
-def new_years_before(moment: Moment) -> int:
+def new_years_before(moment: LineTime) -> int:
     """Return how many New Years lie between the first line of the file and `moment`; 0 where lines have a year."""
     return 0 if moment.dated else instant(moment.time_us).year - _BASE_YEAR
 

@@ -13,7 +13,7 @@ from ha_report.files.safe_regex import when_used
 YEARS = range(1970, 2200)  # others are damage
 
 
-class Stamp(NamedTuple):
+class LogTimestamp(NamedTuple):
     """A time as it is written in a line."""
 
     year: int  # 0: missing
@@ -27,7 +27,7 @@ class Stamp(NamedTuple):
 class LogLine(NamedTuple):
     """The fields of a log line."""
 
-    stamp: Stamp | None
+    stamp: LogTimestamp | None
     host: str | None
     program: str | None  # "crmd", "pacemaker-controld", "IPaddr2", ...
     instance: str | None  # the resource in "IPaddr2(r_ip)"

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
 from ha_report.interpolation import before_each, between
-from parsers.logs.clock import FileClock, Moment
-from parsers.logs.headers import LineReader
+from parsers.logs.clock import FileClock, LineTime
+from parsers.logs.line_headers import LineReader
 from parsers.logs.time_probes import PlaceSearch, Prober
 from parsers.text.plain_text import plain
 
@@ -26,7 +26,7 @@ class LineCounter(NamedTuple):
 
     path: Path
     passed: Sequence[tuple[int, int]]  # bytes, and the lines before them; the last is where reading ended
-    instant: Callable[[Moment], int]  # returns microseconds since 1970 for the time of a line
+    instant: Callable[[LineTime], int]  # returns microseconds since 1970 for the time of a line
 
     def lines_before(self, times_us: Sequence[int]) -> list[int]:
         """Return how many lines stand before each of the instants, which are in order; nothing if the log is gone."""

@@ -9,22 +9,22 @@ from contextlib import nullcontext
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.files.compression import DAMAGE, Contents, opened
+from ha_report.files.compression import DAMAGE, DecompressedStream, opened
 from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
-from parsers.logs.clock import FileClock, Moment
+from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.context_lines import ContextRecorder
 from parsers.logs.decompression import blocks_ahead
-from parsers.logs.headers import AroundTime, Header, LineReader
+from parsers.logs.line_headers import AroundTime, LineHeader, LineReader
 from parsers.logs.message_matching import EventFields, MatchedMessage, message_matcher, scanner
-from parsers.logs.newlines import Buffer, Candidate
+from parsers.logs.newlines import Buffer, CandidateLine
 from parsers.logs.operation_records import ctime_stamp
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.statements import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
+from parsers.logs.unknown_errors import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.system import sudo_lines
 from parsers.text.plain_text import plain
 
@@ -48,7 +48,7 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
     `part` limits a plain file to a range of bytes that begins and ends with whole lines.
     """
     with opened(path) as file:
-        if not isinstance(file, Contents):
+        if not isinstance(file, DecompressedStream):
             first = part.start if part else 0
             file.seek(first)
             size = part.stop - part.start if part else path.stat().st_size
@@ -86,13 +86,13 @@ def read_blocks(
 class _LineContent(NamedTuple):
     """The content of a candidate line, except its time."""
 
-    header: Header
+    header: LineHeader
     event: EventFields | None
     message: MatchedMessage | None  # None when no pattern row matches
     unmatched: str | None = None  # the message of a cluster daemon that makes no event
 
 
-def _line_content(header: Header, text: str, message: MatchedMessage | None) -> _LineContent:
+def _line_content(header: LineHeader, text: str, message: MatchedMessage | None) -> _LineContent:
     if message is not None and not is_own_line(header, message.event.kind):
         event = message.event
         if event.kind == "agent-output" and event.node and header.host:
@@ -127,7 +127,7 @@ class _CandidateReader:
         self.sampler = Sampler(log, self.lines, edges_only=probed)
         self.matcher = message_matcher()
         self.contents = _content_cache()
-        self.headers: Counter[Header] = Counter()  # of the latest candidate lines
+        self.headers: Counter[LineHeader] = Counter()  # of the latest candidate lines
         self.undated: list[int] = []  # events of corosync that get the time of Pacemaker's next line
 
     def read(self, blocks: Iterable[Buffer], first: int) -> None:
@@ -163,7 +163,7 @@ class _CandidateReader:
         name_format(self.log)
         self.log.input.events = len(self.log.times)
 
-    def take(self, candidate: Candidate) -> None:
+    def take(self, candidate: CandidateLine) -> None:
         """Add the event of a candidate line, or count the line as unmatched."""
         text = candidate.text.decode("utf-8", "replace")
         if "; COMMAND=" in text and "sudo" in text:  # split later, and only those that are kept
@@ -221,7 +221,7 @@ class _CandidateReader:
         if len(entry.undecoded) < EXAMPLES:
             entry.undecoded.append(Evidence(entry.path, number, text[:EXAMPLE_LENGTH]))
 
-    def _add_record(self, message: MatchedMessage, groups: dict[str, str], moment: Moment | None) -> bool:
+    def _add_record(self, message: MatchedMessage, groups: dict[str, str], moment: LineTime | None) -> bool:
         """Add the failed operation that the latest event reports; return whether it reports one."""
         log, index, kind = self.log, len(self.log.times) - 1, message.event.kind
         epoch = groups.get("epoch")

@@ -6,10 +6,10 @@ the first row that matches, in their order, is used.  Equal messages are matched
 
 from typing import NamedTuple
 
-from ha_report.incident.model import OperationRecord
+from ha_report.incident.model.core import OperationRecord
 from ha_report.knowledge.base import cached_by_site, patterns, site
 from ha_report.knowledge.model import Pattern
-from parsers.logs import statements
+from parsers.logs import unknown_errors
 from parsers.logs.operation_records import REPORTED_BY, operation_of, plausible, rc_of, record_of
 from parsers.logs.scan import Scanner
 
@@ -52,7 +52,7 @@ class MatchedMessage(NamedTuple):
 @cached_by_site()
 def pattern_table() -> tuple[tuple[bytes, ...], tuple[tuple[Pattern, ...], ...]]:
     """Return all anchors, and for each the rows that need it."""
-    by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in statements.ANCHORS}
+    by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in unknown_errors.ANCHORS}
     for row in patterns():
         by_anchor.setdefault(row.anchor.encode(), []).append(row)
     for symptom in site().symptoms:

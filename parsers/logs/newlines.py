@@ -13,7 +13,7 @@ NEWLINE = b"\n"
 LONGEST_LINE = 1 << 20  # bytes of a line that are kept; the rest is dropped
 
 
-class Candidate(NamedTuple):
+class CandidateLine(NamedTuple):
     """A line that contains at least one anchor."""
 
     number: int  # 1 is the first line
@@ -34,10 +34,10 @@ def next_line(block: Buffer, place: int) -> int:
     return newline + 1
 
 
-def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[Candidate]:
+def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[CandidateLine]:
     """Return the lines with `hits`; `number` is that of the block's first line, and `before` the bytes before the block."""
     counted, end = 0, -1
-    candidates: list[Candidate] = []
+    candidates: list[CandidateLine] = []
     for place, anchor in hits:
         if place <= end:  # on the same line
             anchors = candidates[-1].anchors
@@ -51,5 +51,5 @@ def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[Cand
         number += count(block, NEWLINE, counted, first)
         counted = first
         text = bytes(block[first : min(end, first + LONGEST_LINE)])
-        candidates.append(Candidate(number, text, (anchor,), before + first))
+        candidates.append(CandidateLine(number, text, (anchor,), before + first))
     return candidates

@@ -1,9 +1,9 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
-from ha_report.incident.model import COMPLETE, TIMED_OUT, OcfRc, OperationRecord, Source
+from ha_report.incident.model.core import COMPLETE, TIMED_OUT, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
-from parsers.logs.formats import Stamp
-from parsers.logs.headers import parse_stamp
+from parsers.logs.formats import LogTimestamp
+from parsers.logs.line_headers import parse_stamp
 from parsers.status.printed_times import duration_ms
 
 # Who reports the operation in a kind of event.  An agent's output adds the exit reason, but proves no failure by itself,
@@ -123,7 +123,7 @@ def _exec_ms(groups: dict[str, str]) -> int | None:
     return duration_ms(f"{duration}s" if duration[-1:].isdigit() else duration)
 
 
-def ctime_stamp(text: str) -> Stamp | None:
+def ctime_stamp(text: str) -> LogTimestamp | None:
     """Return the time in "Nov 23 02:01:35 2026"; None for one that no clock shows."""
     month, day, clock, year = text.split()
     return parse_stamp(f"{month} {day} {year} {clock:0>8}")

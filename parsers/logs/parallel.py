@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import DAMAGE, is_compressed
-from ha_report.incident.model import InputFile, Source
+from ha_report.incident.model.core import InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
 from parsers.logs.clock import add_years

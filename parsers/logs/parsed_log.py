@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ha_report.incident.lines.quotes import Places
-from ha_report.incident.model import Event, InputFile, OperationRecord, Source
-from parsers.logs.clock import FileClock, Moment
-from parsers.logs.headers import Header
+from ha_report.incident.model.core import Event, InputFile, OperationRecord, Source
+from parsers.logs.clock import FileClock, LineTime
+from parsers.logs.line_headers import LineHeader
 from parsers.logs.message_matching import EventFields
-from parsers.logs.statements import DAEMONS
+from parsers.logs.unknown_errors import DAEMONS
 from parsers.logs.window import LogSection
 
 
@@ -28,7 +28,7 @@ class ParsedLog:
     dated: bytearray = field(default_factory=bytearray)  # whether its year is known
     lines: list[int] = field(default_factory=list)  # line numbers
     begins: array[int] = field(default_factory=lambda: array("q"))  # bytes before the line
-    headers: list[Header] = field(default_factory=list)
+    headers: list[LineHeader] = field(default_factory=list)
     event_fields: list[EventFields] = field(default_factory=list)
 
     # Failed operations: index of the event, the record, and whether it has a time that its message gives.
@@ -41,9 +41,9 @@ class ParsedLog:
     hosts: Counter[str] = field(default_factory=Counter)  # that wrote the candidate lines
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote lines
     formats: Counter[str] = field(default_factory=Counter)  # of the candidate lines
-    first: Moment | None = None  # first time of the file
-    last: Moment | None = None
-    samples: list[Moment] = field(default_factory=list)  # times of lines spread over the file
+    first: LineTime | None = None  # first time of the file
+    last: LineTime | None = None
+    samples: list[LineTime] = field(default_factory=list)  # times of lines spread over the file
     usual_gaps: Counter[int] = field(default_factory=Counter)  # microseconds between lines, where few were sampled
     places: Places = field(default_factory=Places)  # where lines begin
     section: LogSection | None = None  # the part of the file that was read; None for all of it
@@ -60,7 +60,7 @@ class ParsedLog:
             for time_us, line, head, event in rows
         ]  # fmt: skip
 
-    def add(self, moment: Moment | None, line: int, begin: int, header: Header, event: EventFields) -> None:
+    def add(self, moment: LineTime | None, line: int, begin: int, header: LineHeader, event: EventFields) -> None:
         """Add an event.  Without a time it counts as absolute and dated, so that it gives no clue to zone and year."""
         time_us, absolute, dated = moment or (None, True, True)
         self.times.append(time_us)
@@ -92,12 +92,12 @@ class ParsedLog:
         resource = event.resource or record.resource
         return record._replace(node=event.node, resource=resource, time_us=time_us, source=source)
 
-    def date(self, indexes: list[int], moment: Moment) -> None:
+    def date(self, indexes: list[int], moment: LineTime) -> None:
         """Give events without a time the one of a later line."""
         for index in indexes:
             self.times[index], self.absolute[index], self.dated[index] = moment
 
-    def note_program(self, header: Header) -> None:
+    def note_program(self, header: LineHeader) -> None:
         """Remember the program of a line if it is a daemon of the cluster."""
         if header.program in DAEMONS:
             self.programs.add(header.program)

@@ -9,10 +9,10 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ha_report.files.rotation import unrotated
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model.core import Event, Source
 from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGEST_LOG_WITHOUT_YEARS, ZONES
 from ha_report.times import SECOND, instant, microseconds
-from parsers.logs.clock import Moment, timed_lines
+from parsers.logs.clock import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import plain
 
@@ -100,12 +100,12 @@ def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]
             yield head.number
 
 
-def first_time(text: str) -> Moment | None:
+def first_time(text: str) -> LineTime | None:
     """Return the time of the first line that has one."""
     return next((moment for _, _, moment, _ in timed_lines(map(plain, text.split("\n")[:-1]))), None)
 
 
-def _may_overlap(first: Moment, last: Moment, window: ReadWindow, latest_us: int) -> bool:
+def _may_overlap(first: LineTime, last: LineTime, window: ReadWindow, latest_us: int) -> bool:
     """Return whether lines from `first` to `last` may lie in the window; without a year, in any year."""
     slack = AROUND_WINDOW if first.absolute else AROUND_WINDOW + ZONES
     begin, end = first.time_us - slack, last.time_us + slack

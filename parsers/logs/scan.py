@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
 from parsers.logs.anchor_search import Finder, finder
-from parsers.logs.newlines import LONGEST_LINE, Buffer, Candidate, lines_with, newlines, next_line
+from parsers.logs.newlines import LONGEST_LINE, Buffer, CandidateLine, lines_with, newlines, next_line
 
 BLOCK = 1 << 19  # bytes read at a time
 _STEP = 1 << 18  # bytes between the places whose line number is remembered
@@ -25,7 +25,7 @@ class Scanner:
         self.lines = 0  # in the blocks that were scanned
         self.passed: list[tuple[int, int]] = []  # places in bytes, and the lines before them
 
-    def candidates(self, blocks: Iterable[Buffer], first: int = 0) -> Iterator[list[Candidate]]:
+    def candidates(self, blocks: Iterable[Buffer], first: int = 0) -> Iterator[list[CandidateLine]]:
         """Yield the candidate lines of each block, in order; each block ends with a whole line.
 
         `first` is the byte of the file at which the blocks begin.
@@ -38,7 +38,7 @@ class Scanner:
             yield candidates
             size += len(block)
 
-    def _count_lines(self, block: Buffer, candidates: list[Candidate], size: int, first: int) -> None:
+    def _count_lines(self, block: Buffer, candidates: list[CandidateLine], size: int, first: int) -> None:
         """Count the lines of a block, and remember the number of the first line after each _STEP bytes of the file.
 
         Steps are those of the file, so that the result does not depend on the parts it is read in.  Counting starts

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.tolerances import LONG_SILENCE
-from parsers.logs.clock import FileClock, Moment
-from parsers.logs.headers import LineReader
+from parsers.logs.clock import FileClock, LineTime
+from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import plain
 
 _FIRST_READ = 1 << 12  # bytes read for a probe, at first
@@ -26,7 +26,7 @@ class Probe(NamedTuple):
     """The time of a line."""
 
     place: int  # byte at which the line begins
-    moment: Moment  # in the year that fits those of the earlier probes
+    moment: LineTime  # in the year that fits those of the earlier probes
 
 
 class Prober:
@@ -57,13 +57,13 @@ class Prober:
                 yield place + begin, piece[begin:newline]
             size *= 2
 
-    def last_before(self, end: int) -> Moment | None:
+    def last_before(self, end: int) -> LineTime | None:
         """Return the last time shortly before the byte `end`."""
         begin = max(end - _TAIL, 0)
         lines = os.pread(self._descriptor, end - begin, begin).split(b"\n")
         return next(filter(None, map(self._time_in, reversed(lines))), None)
 
-    def _time_in(self, raw: bytes) -> Moment | None:
+    def _time_in(self, raw: bytes) -> LineTime | None:
         header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
         if header.program:
             self.programs.add(header.program)
@@ -93,7 +93,7 @@ class Prober:
 class PlaceSearch:
     """Finds where in a log times begin, by bisection; each probe narrows the next searches."""
 
-    def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[Moment], int]) -> None:
+    def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[LineTime], int]) -> None:
         self._prober, self._end, self._instant = prober, end, instant
         self.places = [probe.place for probe in probes]
         self.times = list(accumulate((instant(probe.moment) for probe in probes), max))

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from ha_report.incident.tolerances import LONG_SILENCE
-from parsers.logs.clock import Moment
-from parsers.logs.headers import LineReader
+from parsers.logs.clock import LineTime
+from parsers.logs.line_headers import LineReader
 from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.statements import DAEMONS
 from parsers.logs.time_probes import Probe, Prober
+from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.plain_text import plain
 
 PROBED_SIZE = 2 << 20  # bytes from which on a plain log is probed
@@ -109,14 +109,14 @@ class Sampler:
             if moment is not None:
                 self._log.samples.append(moment)
 
-    def _time_at(self, block: Buffer, begin: int) -> Moment | None:
+    def _time_at(self, block: Buffer, begin: int) -> LineTime | None:
         """Return the time of the line that begins at the byte `begin`."""
         raw = bytes(block[begin : begin + _LONGEST_LINE]).partition(b"\n")[0]
         header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
         self._log.note_program(header)
         return self._log.clock.read_text(second, fraction, header.offset_s)
 
-    def _first_time(self, lines: list[bytes]) -> Moment | None:
+    def _first_time(self, lines: list[bytes]) -> LineTime | None:
         for raw in lines:
             header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
             self._log.formats[header.format] += 1

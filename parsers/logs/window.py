@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, ZONES
 from ha_report.times import SECOND, instant
-from parsers.logs.clock import Moment, new_years_before, years_to_add
+from parsers.logs.clock import LineTime, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
 from parsers.logs.time_probes import PlaceSearch, Prober
 
@@ -36,8 +36,8 @@ class LogSection(NamedTuple):
 
     begin: int  # bytes; a line begins there
     end: int
-    first: Moment  # times of the whole file, in years that fit those of the section
-    last: Moment
+    first: LineTime  # times of the whole file, in years that fit those of the section
+    last: LineTime
     years: int | None  # assumed number of years to add to its times; None where lines have a year
 
 
@@ -101,7 +101,7 @@ def _in_order(times: list[int]) -> bool:
     )
 
 
-def _widened(window: ReadWindow, moment: Moment) -> tuple[int | None, int | None]:
+def _widened(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:
     """Return the window with some slack, in the time that the lines of the log show; `moment` is of one of them."""
     zone_known = moment.absolute or window.zone is not None
     slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + ZONES

@@ -13,11 +13,19 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import NamedTuple
 
-from ha_report.incident.model import TIMED_OUT, Event, OperationRecord
+from ha_report.incident.model.core import TIMED_OUT, Event, OperationRecord
 from ha_report.incident.tolerances import LONG_SILENCE
 from ha_report.times import SECOND
-from parsers.logs.clock import QUARTER_S, CachedZone, Moment, add_years, fixed_zone, in_nearest_year, zone_difference_s
-from parsers.logs.clock_changes import moments_of_lines, with_second_passes
+from parsers.logs.clock import (
+    QUARTER_S,
+    CachedZone,
+    LineTime,
+    add_years,
+    fixed_zone,
+    in_nearest_year,
+    zone_difference_s,
+)
+from parsers.logs.daylight_saving import moments_of_lines, with_second_passes
 from parsers.logs.parsed_log import ParsedLog
 
 _QUARTER_US = QUARTER_S * SECOND
@@ -73,13 +81,13 @@ class LogCalendar(NamedTuple):
     years: int  # to add to the times without a year
     shift_us: int = 0  # of the node whose log it is
 
-    def instant(self, moment: Moment) -> int:
+    def instant(self, moment: LineTime) -> int:
         """Return the instant of a line's time."""
         if moment.absolute:
             return moment.time_us
         return self.first_pass(moment) + self.shift_us
 
-    def first_pass(self, moment: Moment) -> int:
+    def first_pass(self, moment: LineTime) -> int:
         """Return the instant of a naive time in the zone; of two, the earlier."""
         return self.zone.to_utc(moment.time_us if moment.dated else add_years(moment.time_us, self.years))
 
@@ -153,7 +161,7 @@ class DatedLog:
             quarter = time_us // _QUARTER_US * 2 + dated
             shift = shifts.get(quarter)
             if shift is None:
-                shift = self.calendar.first_pass(Moment(time_us, absolute=False, dated=bool(dated))) - time_us
+                shift = self.calendar.first_pass(LineTime(time_us, absolute=False, dated=bool(dated))) - time_us
                 shifts[quarter] = shift
             times.append(time_us + shift)
         return times
@@ -196,7 +204,7 @@ class DatedLog:
         goes_on = bool(times) and later(times[0]) > 0 and not later(times[-1])
         return goes_on and times == list(with_second_passes(times, later))
 
-    def _in_order(self, moments: list[Moment]) -> list[int]:
+    def _in_order(self, moments: list[LineTime]) -> list[int]:
         """Return the instants of some lines, which are in their order."""
         calendar = self.calendar
         if any(moment.absolute for moment in moments):

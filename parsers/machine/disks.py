@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import FileSystem, MachineFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import FileSystem, MachineFacts
+from ha_report.incident.model.core import Source
 
 _ROW = when_used(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
 _INODES = when_used(r"^Filesystem\s+(?:Type\s+)?Inodes")

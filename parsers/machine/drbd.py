@@ -7,10 +7,10 @@ drbd.conf(5) of DRBD 8 and 9.
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.incident.lines.shell_prompt import command_in
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Setting
+from ha_report.incident.model.configuration import DrbdConnection, DrbdResource, MachineFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SystemSetting
 
 _PROC = when_used(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
@@ -70,8 +70,8 @@ def _replaces(field: str, known_state: str | None) -> bool:
 
 def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the resources and the common section; in which inner section an option stands differs between versions."""
-    sections: list[tuple[str | None, list[Setting], Source]] = []
-    options: list[Setting] = []
+    sections: list[tuple[str | None, list[SystemSetting], Source]] = []
+    options: list[SystemSetting] = []
     depth = 0
     for words, end, source in _statements(lines, file):
         if end == "{" and depth == 0:
@@ -79,7 +79,7 @@ def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
             if words == ["common"] or words[-2:-1] == ["resource"]:
                 sections.append((words[-1] if words[1:] else None, options, source))
         elif end == ";" and depth and words[1:] and words[0] in _OPTIONS:
-            options.append(Setting(words[0], words[1], source))
+            options.append(SystemSetting(words[0], words[1], source))
         depth = max(0, depth + (end == "{") - (end == "}"))
     return MachineFacts(drbd_resources=tuple(DrbdResource(name, tuple(rows), at) for name, rows, at in sections))
 

@@ -7,9 +7,9 @@ Sources: nft(8), iptables(8), iptables-extensions(8).
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import BlockingRule, MachineFacts
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Setting
+from ha_report.incident.model.configuration import BlockingRule, MachineFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SystemSetting
 from parsers.machine.firewall_defaults import closed_tables, closed_zones
 from parsers.machine.firewall_output import outgoing_blocks
 
@@ -69,11 +69,11 @@ def _saved_rule(chain: str, columns: Sequence[str]) -> str:
     return " ".join(["-A", chain, *conditions, *further.split(), "-j", target])
 
 
-def _verdicts(rules: Sequence[str], file: str) -> Iterator[Setting]:
+def _verdicts(rules: Sequence[str], file: str) -> Iterator[SystemSetting]:
     for number, text in enumerate(rules, start=1):
         if verdict := _VERDICT.search(text):
             kind = "accept" if verdict[0].lower() == "accept" else "policy" if _POLICY.search(text) else "block"
-            yield Setting(text, kind, Source(file, number))
+            yield SystemSetting(text, kind, Source(file, number))
 
 
 def _blocking(rules: Sequence[str], file: str) -> Iterator[BlockingRule]:

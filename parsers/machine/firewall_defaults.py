@@ -9,8 +9,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ClosedFirewall
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import ClosedFirewall
+from ha_report.incident.model.core import Source
 
 _Chains = dict[str, list[tuple[str, int]]]  # the rules of each chain of a table, with their line numbers
 

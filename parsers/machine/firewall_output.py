@@ -6,8 +6,8 @@ A rule counts only if all its conditions are understood, and no earlier rule may
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import OutgoingBlock
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import OutgoingBlock
 
 _DESTINATION = r"(?P<destination>[\d.]{7,15}(?:/\d\d?)?)"
 _BLOCKS = (

@@ -13,9 +13,9 @@ Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, OpenFile
 from ha_report.incident.lines.shell_prompt import LONGEST, command_in
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import MachineFacts, OpenFile
+from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
 
 # FD is a number with the access and the lock, or a word such as cwd; columns before it vary with the options.

@@ -13,9 +13,9 @@ import re
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, RunningProcess
 from ha_report.incident.lines.shell_prompt import LONGEST, command_in
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import MachineFacts, RunningProcess
+from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
 from parsers.text.plain_text import plain
 

@@ -7,9 +7,9 @@ node stand before them.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Setting
+from ha_report.incident.model.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SystemSetting
 
 _SLOT = when_used(
     r"^\d{1,3}\s+(?P<node>[\w.-]+)\s+(?P<message>clear|test|reset|off|exit|crashdump)(?:\s+(?P<sender>[\w.-]+))?\s*$"
@@ -33,7 +33,7 @@ def read_slots(lines: Sequence[str], file: str) -> MachineFacts:
         elif match := _DISK.search(line):
             disk, watchdog = match["disk"], None
         elif match := _WATCHDOG.match(line):
-            watchdogs.append(Setting(match["device"], match["driver"], source))
+            watchdogs.append(SystemSetting(match["device"], match["driver"], source))
         elif (match := _TIMEOUT.match(line)) and match["name"] == "watchdog":
             watchdog = int(match["seconds"]), source
         elif match and watchdog:

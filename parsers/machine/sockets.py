@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ListeningPort, MachineFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import ListeningPort, MachineFacts
+from ha_report.incident.model.core import Source
 
 _LOCAL = when_used(r"^(?P<protocol>tcp|udp)6? .*?\s(?P<address>\S+):(?P<port>\d{1,5})\s+\S+:(?:\*|\d+)")
 _SS_PROCESS = when_used(r'users:\(\("(?P<name>[^"]+)",pid=(?P<pid>\d{1,9})')

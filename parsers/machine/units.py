@@ -6,8 +6,8 @@ Source: print_status_info() of systemd (systemctl-show.c), which shows the exit 
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import EndedUnit, MachineFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import EndedUnit, MachineFacts
+from ha_report.incident.model.core import Source
 
 # Without UTF-8, the mark of a failed unit is the letter x.
 _UNIT = when_used(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")

@@ -2,8 +2,8 @@
 
 from typing import Any, NamedTuple
 
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import Source
 from ha_report.numerals import whole_number
 
 _DIGITS = 12  # of a number at most

@@ -9,18 +9,18 @@
 Source: cluster.conf(5) and cman(5) of cluster 3.0.
 """
 
-from ha_report.incident.configuration import Member, StackFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Member, StackFacts
+from ha_report.incident.model.core import Source
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, number
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 # Elements and their attributes, with the field of the facts that each gives.
 _TEXTS = {("cluster", "name"): "cluster_name", ("cman", "transport"): "transport", ("logging", "logfile"): "logfile"}
 _NUMBERS = {("totem", "token"): "token_ms", ("cman", "expected_votes"): "expected_votes"}
 
 
-def read(root: Element, file: str) -> StackFacts:
+def read(root: XmlElement, file: str) -> StackFacts:
     """Return the facts in a cluster.conf."""
     facts = FactsBuilder(Source(file, root.line), "cman")
     for element in root.iter("cluster", "cman", "totem", "logging"):
@@ -38,7 +38,7 @@ def read(root: Element, file: str) -> StackFacts:
     return facts.build()
 
 
-def _member(node: Element, file: str) -> Member:
+def _member(node: XmlElement, file: str) -> Member:
     """Return a node; its names are those of its addresses, too."""
     names = [name for element in (node, *node.findall("altname")) if (name := element.get("name"))]
     votes = number(node.get("votes") or "1")

@@ -15,8 +15,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Version, VersionFacts
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Version, VersionFacts
+from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
 
 LONGEST = 1000  # characters of a line; real lines with versions have some hundred
@@ -26,7 +26,7 @@ _NAME = r"(?P<name>[A-Za-z][\w.+-]*)"
 _ARCHITECTURES = "x86_64|i[3-6]86|noarch|aarch64|ppc64le|ppc64|s390x|amd64|arm64|armhf|ppc64el|all|src"
 
 
-class Row(NamedTuple):
+class VersionFormat(NamedTuple):
     """A format of lines with a version; `name` is the package where `regex` has no group of that name."""
 
     regex: str
@@ -35,41 +35,45 @@ class Row(NamedTuple):
 
 
 PACKAGES = (
-    Row(rf"{_NAME}(?::[a-z0-9]+)?\t{_VERSION}", "libknet1:amd64\t1.25-1"),
-    Row(
+    VersionFormat(rf"{_NAME}(?::[a-z0-9]+)?\t{_VERSION}", "libknet1:amd64\t1.25-1"),
+    VersionFormat(
         rf"[hirpu]i[ R]\s+{_NAME}(?::[a-z0-9]+)?\s+{_VERSION}(?:\s.*)?",
         "ii  pacemaker  2.1.5-1+deb12u1  amd64  cluster resource manager",
     ),
-    Row(
+    VersionFormat(
         # crmsh cuts a Debian version at its colon ("resource-agents 1 - amd64"), so a single digit is not a version.
         rf"{_NAME} (?!\d+ - ){_VERSION} - .*",
         "cluster-glue 1.0.12+v1.git.1600000000.0a1b2c3d-3.1 - network x86_64",
     ),
-    Row(rf"{_NAME} {_VERSION} (?:{_ARCHITECTURES})", "cluster-glue 1.0.12-21+b2 amd64"),
-    Row(
+    VersionFormat(rf"{_NAME} {_VERSION} (?:{_ARCHITECTURES})", "cluster-glue 1.0.12-21+b2 amd64"),
+    VersionFormat(
         rf"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9][\w.+~^]*-[\w.+~^]+?)\.(?:{_ARCHITECTURES})"
         r"(?: +[A-Z][a-z]{2} [\w :+-]{10,40})?",  # when it was installed: sos, and `rpm -qa --last`
         "pacemaker-1.1.23-1.el7_9.1.x86_64",
     ),
-    Row(r"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9]+(?:\.[\w+~^]+)+-[0-9][\w.+~^]*)", "heartbeat-3.0.5-1.1.el5"),
+    VersionFormat(
+        r"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9]+(?:\.[\w+~^]+)+-[0-9][\w.+~^]*)", "heartbeat-3.0.5-1.1.el5"
+    ),
 )
 
 PROGRAMS = (
-    Row(rf"Pacemaker {_VERSION}(?: .*)?", "Pacemaker 2.1.5 (Build: a3f44794f94): agent-manpages", "pacemaker"),
-    Row(rf"CRM Version: {_VERSION}(?: .*)?", "CRM Version: 1.0.12 (066152ee)", "pacemaker"),
-    Row(rf"crm_mon {_VERSION}(?: .*)?", "crm_mon 1.0.12 for Heartbeat (Build: unknown)", "pacemaker"),
-    Row(
+    VersionFormat(
+        rf"Pacemaker {_VERSION}(?: .*)?", "Pacemaker 2.1.5 (Build: a3f44794f94): agent-manpages", "pacemaker"
+    ),
+    VersionFormat(rf"CRM Version: {_VERSION}(?: .*)?", "CRM Version: 1.0.12 (066152ee)", "pacemaker"),
+    VersionFormat(rf"crm_mon {_VERSION}(?: .*)?", "crm_mon 1.0.12 for Heartbeat (Build: unknown)", "pacemaker"),
+    VersionFormat(
         rf"Corosync Cluster Engine, version '{_VERSION}'.*",
         "Corosync Cluster Engine, version '1.4.7' SVN revision ''",
         "corosync",
     ),
-    Row(rf"[Hh]eartbeat(?: version)?:? {_VERSION}.*", "heartbeat version: 3.0.6", "heartbeat"),
-    Row(rf"[Cc]luster[- ][Gg]lue: {_VERSION}.*", "Cluster glue: 1.0.9", "cluster-glue"),
-    Row(rf"stonith: {_VERSION} \(.*", "stonith: 1.0.12 (0a7add1d9996)", "cluster-glue"),
-    Row(rf"crm(?:sh)? {_VERSION}(?: .*)?", "crm 4.4.1 (Build Unknown)", "crmsh"),
-    Row(rf"resource-agents: {_VERSION}(?: .*)?", "resource-agents: 3.9.2", "resource-agents"),
-    Row(rf"(?:DRBD )?version: {_VERSION} \(api:.*", "version: 8.4.11 (api:1/proto:86-101)", "drbd"),
-    Row(rf"{_NAME} (?P<version>[0-9]+(?:[.][\w+~^]+)+(?:-[\w.+~^]+)?)", "corosync 3.1.7"),
+    VersionFormat(rf"[Hh]eartbeat(?: version)?:? {_VERSION}.*", "heartbeat version: 3.0.6", "heartbeat"),
+    VersionFormat(rf"[Cc]luster[- ][Gg]lue: {_VERSION}.*", "Cluster glue: 1.0.9", "cluster-glue"),
+    VersionFormat(rf"stonith: {_VERSION} \(.*", "stonith: 1.0.12 (0a7add1d9996)", "cluster-glue"),
+    VersionFormat(rf"crm(?:sh)? {_VERSION}(?: .*)?", "crm 4.4.1 (Build Unknown)", "crmsh"),
+    VersionFormat(rf"resource-agents: {_VERSION}(?: .*)?", "resource-agents: 3.9.2", "resource-agents"),
+    VersionFormat(rf"(?:DRBD )?version: {_VERSION} \(api:.*", "version: 8.4.11 (api:1/proto:86-101)", "drbd"),
+    VersionFormat(rf"{_NAME} (?P<version>[0-9]+(?:[.][\w+~^]+)+(?:-[\w.+~^]+)?)", "corosync 3.1.7"),
 )
 
 # A line that consists of a list: "added afterwards: cluster-glue 1.0.9 (git glue-1.0.9), resource-agents 3.9.2".

@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Address, Interface
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Address, Interface
+from ha_report.incident.model.core import Source
 from parsers.recognise import IFCONFIG_HEADS
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"

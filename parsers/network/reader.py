@@ -19,8 +19,8 @@ from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Address, Interface, Neighbour, NetworkFacts, Route
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Address, Interface, Neighbour, NetworkFacts, Route
+from ha_report.incident.model.core import Source
 from parsers.network.ifconfig import IfconfigReader
 from parsers.network.ip import IpReader, Row
 from parsers.network.ping import PingReader

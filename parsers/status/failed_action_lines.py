@@ -10,13 +10,13 @@ import itertools
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from parsers.status.failed_actions import CONTINUATION, Failure, read_failure
+from parsers.status.failed_actions import CONTINUATION, FailedAction, read_failure
 from parsers.status.pasted_lines import MOST_PARTS, StatusLine
 
 _PADDING = when_used(r"(?<=\S) {24,}(?=\S)")
 
 
-def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[Failure | None, int]:
+def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
     """Return the failure that begins at `position`, and how many lines it takes."""
     parts = _without_padding(lines[position])
     failure, taken = _most_complete(parts), 1
@@ -38,7 +38,7 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
     return [line._replace(bare=text, indent=0 if place else line.indent, joint="") for place, text in enumerate(texts)]
 
 
-def _most_complete(parts: Sequence[StatusLine]) -> Failure | None:
+def _most_complete(parts: Sequence[StatusLine]) -> FailedAction | None:
     return max(map(read_failure, _joined_texts(parts[:MOST_PARTS])), key=_completeness)
 
 
@@ -66,5 +66,5 @@ def _joints(part: StatusLine, after: StatusLine) -> tuple[str, str]:
     return ("", " ") if part.joint == "" and not after.indent else (" ", "")
 
 
-def _completeness(failure: Failure | None) -> int:
+def _completeness(failure: FailedAction | None) -> int:
     return failure.completeness if failure else -1

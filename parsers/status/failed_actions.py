@@ -16,7 +16,7 @@ from datetime import timezone, tzinfo
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import COMPLETE, OperationRecord, Source
+from ha_report.incident.model.core import COMPLETE, OperationRecord, Source
 from ha_report.incident.operations.return_codes import status_of
 from ha_report.numerals import integer
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
@@ -73,7 +73,7 @@ _TIME = when_used(r"last-(?:rc-change|run)='([^']*)'")
 _EXEC = when_used(r"\bexec=(\d+)ms")
 
 
-class Failure(NamedTuple):
+class FailedAction(NamedTuple):
     """An entry of the list, as far as it could be read."""
 
     node: str
@@ -105,7 +105,7 @@ class Failure(NamedTuple):
         )  # fmt: skip
 
 
-def read_failure(text: str) -> Failure | None:
+def read_failure(text: str) -> FailedAction | None:
     """Return the failure in an entry that is joined to one line; None for other text, or if too much is missing."""
     bare = BULLET.sub("", text, count=1).strip()
     if found := OLD_SHAPE.match(bare):
@@ -122,7 +122,7 @@ def reason_of(text: str | None) -> str | None:
     return None if bare in ("", "none") else bare
 
 
-def _old(found: re.Match[str]) -> Failure | None:
+def _old(found: re.Match[str]) -> FailedAction | None:
     key = split_key(found["key"])
     if key is None:
         return None
@@ -130,13 +130,13 @@ def _old(found: re.Match[str]) -> Failure | None:
     text, status = _REMARK.split(found["text"].strip())[0], found["status"]
     if status is None and text.lower() in STATUS_WORDS:
         text, status = "", text
-    return Failure(
+    return FailedAction(
         found["node"], resource, operation, interval_ms, integer(found["call"]), int(found["rc"]), text or None,
         status and status.strip(), None, found["time"], integer(found["exec"]), rc_of(text) is not None or not text,
     )  # fmt: skip
 
 
-def _detailed(found: re.Match[str]) -> Failure | None:
+def _detailed(found: re.Match[str]) -> FailedAction | None:
     key = split_key(found["key"])
     if key is None:
         return None
@@ -145,13 +145,13 @@ def _detailed(found: re.Match[str]) -> Failure | None:
     reason = _first(_REASON, rest) or _first(_REASON_THEN_REMARK, rest)
     fields = _REASON.sub("", rest)  # the reason itself may contain "status=" or "exec="
     executed = _first(_EXEC, fields)
-    return Failure(
+    return FailedAction(
         found["node"], resource, operation, interval_ms, integer(_first(_CALL, rest)), int(found["rc"]), found["text"] or None,
         _first(_STATUS, fields), reason_of(reason), _first(_TIME, fields), integer(executed), executed is not None,
     )  # fmt: skip
 
 
-def _friendly(found: re.Match[str]) -> Failure | None:
+def _friendly(found: re.Match[str]) -> FailedAction | None:
     ending = _FRIENDLY_TIMED.match(found["rest"]) or _FRIENDLY_UNTIMED.fullmatch(found["rest"])
     reasons = ending and _FRIENDLY_REASON.fullmatch(ending["remark"])
     interval_ms = duration_ms(found["interval"]) if found["interval"] else 0
@@ -159,7 +159,7 @@ def _friendly(found: re.Match[str]) -> Failure | None:
         return None  # other text, or a reason that continues on the next line
     operation = "monitor" if found["operation"] == "probe" else found["operation"]
     reason = reason_of(reasons["reason"] or reasons["status_reason"] or reasons["because"])
-    return Failure(
+    return FailedAction(
         found["node"], found["resource"], operation, interval_ms, None, rc_of(found["text"]), found["text"],
         found["status"] or COMPLETE, reason, ending.groupdict().get("time"), duration_ms(ending["after"]), (ending["after"] or "").endswith("s"),
     )  # fmt: skip

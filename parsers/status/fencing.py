@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model.core import Event, Source
 from parsers.status.pasted_lines import StatusLine
 from parsers.status.printed_times import read_time
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 _ENTRY = when_used(
     r"(?P<action>\S+) of (?P<node>\S+) (?:by (?P<by>\S+) )?(?:for \S+ )?(?:last )?(?P<ended>failed|successful)"
@@ -50,7 +50,7 @@ def take_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
     return [result, *([result._replace(status="OK", value=later[1], reason=None)] if later else [])], taken
 
 
-def fencing_events(history: Element | None, file: str, zone: tzinfo) -> Iterator[Event]:
+def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Iterator[Event]:
     """Yield the fencing results in `<fence_history>`."""
     for element in history.findall("fence_event") if history else ():
         ended, node = element.get("status") or element.get("state") or "", element.get("target")

@@ -10,7 +10,7 @@ Source: SAPHana/test/SAPHanaSR-showAttr of SUSE/SAPHanaSR.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Snapshot
+from ha_report.incident.model.core import Snapshot
 
 FORMAT = "hana-attributes"
 _SID = when_used(r"\blpa_(\w+)_lpt\b")

@@ -4,7 +4,7 @@ import re
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import ClusterFacts
+from ha_report.incident.model.core import ClusterFacts
 from parsers.status.printed_times import read_time
 
 _FACT = when_used(
@@ -27,7 +27,7 @@ _BEGINNING = when_used(
 )
 
 
-class Header:
+class StatusHeader:
     """The fields of the header that were read so far."""
 
     name: str | None = None

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import FailCount, OcfRc, OperationRecord, Source
+from ha_report.incident.model.core import FailCount, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
 from parsers.status.operation_results import PENDING_RCS, is_failure

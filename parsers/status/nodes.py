@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import NodeState
+from ha_report.incident.model.core import NodeState
 
 _LISTS: dict[str, tuple[str, tuple[str, ...]]] = {
     "online": ("online", ()),

@@ -7,7 +7,7 @@ names, lib/pengine/unpack.c (unpack_rsc_op, remap_operation) for which operation
 from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import CANCELLED, COMPLETE, PENDING, TIMED_OUT
+from ha_report.incident.model.core import CANCELLED, COMPLETE, PENDING, TIMED_OUT
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed
 
 ERROR_STATUS = 4

@@ -12,7 +12,7 @@ from ha_report.literal_search import Match, text_finder
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.fencing import is_entry
 from parsers.status.pasted_lines import AGENT, has_control_characters, restored
-from parsers.status.sections import HEADINGS, Section, section_of
+from parsers.status.sections import HEADINGS, StatusSection, section_of
 
 # Texts of which every line of a kind contains one, in lower case.  Two kinds are needed.
 _HINTS = {
@@ -64,7 +64,7 @@ def has_hints(text: str) -> bool:
 
 
 # A line that begins one of these sections is enough alone; of the other kinds of lines two are needed.
-_STRONG_SECTIONS = (Section.FAILED, Section.HISTORY, Section.ATTRIBUTES)
+_STRONG_SECTIONS = (StatusSection.FAILED, StatusSection.HISTORY, StatusSection.ATTRIBUTES)
 _LINE_KINDS = {
     "dc": when_used(r"Current DC: \S"),
     "nodes": when_used(r"(?:Online|OFFLINE|RemoteOnline|GuestOnline) ?: \["),

@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import ResourceState
+from ha_report.incident.model.core import ResourceState
 from parsers.status.pasted_lines import AGENT
 
 _RESOURCE = when_used(

@@ -6,7 +6,7 @@ from enum import Enum, auto
 from ha_report.files.safe_regex import when_used
 
 
-class Section(Enum):
+class StatusSection(Enum):
     """The subject of the lines below a heading."""
 
     HEADER = auto()
@@ -22,24 +22,24 @@ class Section(Enum):
 
 
 _HEADINGS = {
-    Section.HEADER: ("cluster summary", "current cluster status", "cluster status"),
-    Section.NODES: ("node list", "pacemaker nodes", "pacemaker remote nodes"),
-    Section.RESOURCES: (
+    StatusSection.HEADER: ("cluster summary", "current cluster status", "cluster status"),
+    StatusSection.NODES: ("node list", "pacemaker nodes", "pacemaker remote nodes"),
+    StatusSection.RESOURCES: (
         "full list of resources", "active resources", "inactive resources", "resource list", "list of resources",
     ),
-    Section.ATTRIBUTES: ("node attributes",),
-    Section.HISTORY: ("migration summary", "operations"),
-    Section.FAILED: ("failed actions", "failed resource actions", "failed operations"),
-    Section.FENCING: (
+    StatusSection.ATTRIBUTES: ("node attributes",),
+    StatusSection.HISTORY: ("migration summary", "operations"),
+    StatusSection.FAILED: ("failed actions", "failed resource actions", "failed operations"),
+    StatusSection.FENCING: (
         "failed fencing actions", "pending fencing actions", "fencing history", "fencing actions", "failed stonith actions",
         "pending stonith actions", "stonith history",
     ),
-    Section.WARNINGS: ("warnings", "warning"),
-    Section.OTHER: (
+    StatusSection.WARNINGS: ("warnings", "warning"),
+    StatusSection.OTHER: (
         "negative location constraints", "tickets", "daemon status", "pcsd status", "quorum", "sbd status",
         "config options", "cluster options", "corosync nodes", "utilization information", "membership information",
     ),
-    Section.FORECAST: (
+    StatusSection.FORECAST: (
         "transition summary", "executing cluster transition", "revised cluster status", "performing requested modifications",
         "allocation scores and utilization information", "allocation scores", "utilization information", "assignment scores",
         "performing requested modifications and injections",
@@ -51,26 +51,26 @@ _HEADING = when_used(r"([A-Za-z][A-Za-z ]+?) ?:")
 
 # Lines of crm_mon or pcs that the snapshot does not keep.
 _KNOWN = {
-    Section.OTHER: when_used(
+    StatusSection.OTHER: when_used(
         r"[\w.@-]+: +(?:active|inactive|failed|unknown|online|offline|activating|deactivating)\b.*"
         r"|\S+\s+prevents \S+ from running .*on .*|\S+\s+(?:granted|revoked)\b.*|(?:Fencing of failed nodes|STONITH of failed nodes|Cluster is"
         r"|No quorum policy|Resource management|Fencing|Stop all resources)\b.*",
         re.IGNORECASE,
     ),
-    Section.FENCING: when_used(
+    StatusSection.FENCING: when_used(
         r"(?:reboot|off|on|list|status|monitor|'?\w+'?) of \S+ (?:failed|successful|pending|by |for |last |is ).*"
         r"|(?:last-failed|last-successful|completed)='.*|Node \S+ last fenced at: .*|.*\bfenced\b.*|(?:delegate|client|origin)=.*"
     ),
 }
 
 
-def section_of(bare: str) -> Section | None:
+def section_of(bare: str) -> StatusSection | None:
     """Return the section that a heading begins; None for any other line."""
     found = _HEADING.fullmatch(bare)
     return _SECTION_OF.get(found[1].lower()) if found else None
 
 
-def is_known(section: Section | None, bare: str) -> bool:
+def is_known(section: StatusSection | None, bare: str) -> bool:
     """Return whether a line is one of those in its section that are not kept."""
     pattern = _KNOWN.get(section) if section else None
     return pattern is not None and pattern.fullmatch(bare) is not None

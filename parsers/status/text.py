@@ -9,16 +9,16 @@ from collections.abc import Sequence
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import NodeState, OperationRecord, Snapshot, Source
+from ha_report.incident.model.core import NodeState, OperationRecord, Snapshot, Source
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
 from parsers.status.failed_action_lines import take_entry
 from parsers.status.failed_actions import ENTRY_START
-from parsers.status.header import Header, begins_snapshot
+from parsers.status.header import StatusHeader, begins_snapshot
 from parsers.status.history import failure_in_history, with_history
 from parsers.status.pasted_lines import StatusLine, restored
 from parsers.status.resources import Parent
-from parsers.status.sections import Section, is_known, section_of
+from parsers.status.sections import StatusSection, is_known, section_of
 
 FORMAT = "crm_mon-text"
 
@@ -39,11 +39,11 @@ class SnapshotReader:
     """Builds a snapshot from lines, and remembers the headings above them."""
 
     def __init__(self, file: str, zone: tzinfo) -> None:
-        self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, Header()
+        self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, StatusHeader()
         self.earlier: list[Snapshot] = []  # nodes in the outputs before the last one
         self.newest: Snapshot | None = None  # of those outputs, by the time that they state
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
-        self._section: Section | None = None  # None: no line of crm_mon yet
+        self._section: StatusSection | None = None  # None: no line of crm_mon yet
         self._node: str | None = None  # in the heading above the present line
         self._resource: str | None = None  # to which the operations in a history belong
         self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
@@ -57,24 +57,24 @@ class SnapshotReader:
         if line.blank:
             self._end_paragraph()
             return 1
-        if begins_snapshot(line.bare) and self._section is not Section.HEADER:
+        if begins_snapshot(line.bare) and self._section is not StatusSection.HEADER:
             self._begin_snapshot()
         elif line.bare.startswith("Cluster Name:") and self.snapshot.nodes:
-            self._enter(Section.FORECAST)  # `pcs config`, whose lists of nodes show no state
-        if self._section is Section.FORECAST:
+            self._enter(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
+        if self._section is StatusSection.FORECAST:
             return 1
         self._listing = listing.lastgroup if (listing := _LISTING.search(line.bare)) else self._listing
         if (section := section_of(line.bare)) is not None:
-            if section is Section.NODES and self.snapshot.nodes and self._section is not Section.HEADER:
+            if section is StatusSection.NODES and self.snapshot.nodes and self._section is not StatusSection.HEADER:
                 self._begin_snapshot()  # only the lists of nodes were copied
             self._enter(section)
             return 1
-        if self._section is Section.FENCING:
+        if self._section is StatusSection.FENCING:
             results, taken = fencing.take_entry(lines, position, self.snapshot.file, self.zone)
             if taken:
                 self.snapshot.fencings += results
                 return taken
-        if ENTRY_START.match(line.bare) or (self._section is Section.FAILED and line.begins):
+        if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.begins):
             return self._take_entry(lines, position)
         self._count_line(line, known=self._read_line(line))
         return 1
@@ -82,21 +82,24 @@ class SnapshotReader:
     def is_cut_off(self) -> bool:
         """Say whether the output ends before it has listed the resources that its summary counts."""
         snapshot = self.snapshot
-        if self._section not in (Section.HEADER, Section.NODES, Section.RESOURCES) or self._listing == "part":
+        if (
+            self._section not in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
+            or self._listing == "part"
+        ):
             return False
         listed = len(snapshot.resources) + sum("guest" in node.roles for node in snapshot.nodes)  # its connection
         return (self._listing == "all" or not snapshot.resources) and listed < (self.header.instances or 0)
 
     def _end_paragraph(self) -> None:
         self._after_blank = True
-        if self._section in (Section.HEADER, Section.NODES, Section.WARNINGS):
+        if self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.WARNINGS):
             self._node = None
-        if self._section is Section.WARNINGS:
-            self._section = Section.HEADER
+        if self._section is StatusSection.WARNINGS:
+            self._section = StatusSection.HEADER
 
     def _begin_snapshot(self) -> None:
         """Set the state read so far aside, as another output follows."""
-        self._section = Section.HEADER
+        self._section = StatusSection.HEADER
         snapshot = self.snapshot
         if snapshot.nodes or snapshot.resources:
             # Another node may print the nodes differently.
@@ -108,9 +111,9 @@ class SnapshotReader:
             self.snapshot = Snapshot(
                 snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
             )
-            self.header, self._listing = Header(), None
+            self.header, self._listing = StatusHeader(), None
 
-    def _enter(self, section: Section | None) -> None:
+    def _enter(self, section: StatusSection | None) -> None:
         self._section, self._node, self._resource, self._last_parent = section, None, None, None
         self._after_blank = False
         self._parents.clear()
@@ -134,17 +137,17 @@ class SnapshotReader:
             self._count_line(line, known=self._read_line(line))
             return 1
         self._after_blank = False
-        self._section = self._section or Section.FAILED
+        self._section = self._section or StatusSection.FAILED
         self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
         return taken
 
     def _read_line(self, line: StatusLine) -> bool:
         """Read a line by its section, or else by its own words; return whether it is known."""
-        if self._section is Section.WARNINGS:
+        if self._section is StatusSection.WARNINGS:
             return True
-        if self._section is Section.ATTRIBUTES and self._take_attribute(line):
+        if self._section is StatusSection.ATTRIBUTES and self._take_attribute(line):
             return True
-        if self._section is Section.HISTORY and self._take_history(line):
+        if self._section is StatusSection.HISTORY and self._take_history(line):
             return True
         return (
             self._take_header(line)
@@ -156,12 +159,12 @@ class SnapshotReader:
     def _take_header(self, line: StatusLine) -> bool:
         if not self.header.take(line.bare, self.zone):
             return False
-        self._section = self._section or Section.HEADER
+        self._section = self._section or StatusSection.HEADER
         return True
 
     def _take_nodes(self, line: StatusLine) -> bool:
         states = nodes.read_list(line.bare)
-        if states is None and self._section is Section.NODES:
+        if states is None and self._section is StatusSection.NODES:
             states = nodes.read_bare_list(line.bare)
         if states is not None:
             self._add_nodes(states, None)
@@ -173,7 +176,7 @@ class SnapshotReader:
 
     def _add_nodes(self, states: Sequence[NodeState], heading: str | None) -> None:
         self.snapshot.nodes += states
-        self._section, self._node = Section.NODES, heading
+        self._section, self._node = StatusSection.NODES, heading
         self._parents.clear()
 
     def _take_resources(self, line: StatusLine) -> bool:
@@ -183,7 +186,7 @@ class SnapshotReader:
         if parent is not None:
             self._parents.append(parent)
             self._last_parent = parent
-            self._section = Section.RESOURCES if self._node is None else self._section
+            self._section = StatusSection.RESOURCES if self._node is None else self._section
             return True
         return self._take_members(line) or self._take_resource(line)
 
@@ -199,7 +202,7 @@ class SnapshotReader:
             return resources.is_known(line.bare) or line.bare == "Resources:"
         self.snapshot.resources += states
         if self._node is None:
-            self._section = Section.RESOURCES
+            self._section = StatusSection.RESOURCES
         return True
 
     def _parent_of(self, line: StatusLine) -> Parent | None:
@@ -224,7 +227,7 @@ class SnapshotReader:
         if node is None:
             return False
         self._node, self._resource = node, None
-        if self._section is Section.ATTRIBUTES:
+        if self._section is StatusSection.ATTRIBUTES:
             self.snapshot.attributes.setdefault(node, {})
         return True
 

@@ -6,7 +6,7 @@ Schemas: Pacemaker's xml/api/crm_mon-*.rng.  Both have the same elements; newer 
 from collections.abc import Iterator
 from datetime import tzinfo
 
-from ha_report.incident.model import (
+from ha_report.incident.model.core import (
     ClusterFacts,
     FailCount,
     NodeState,
@@ -24,7 +24,7 @@ from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
 from parsers.status.printed_times import epoch_us, read_time
 from parsers.status.resources import without_duplicates
-from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import XmlElement
 
 FORMAT = "crm_mon-xml"
 
@@ -33,9 +33,9 @@ _ESCAPES = {"&apos;": "'", "&quot;": '"', "&lt;": "<", "&gt;": ">", "&amp;": "&"
 _PARENTS = frozenset({"group", "clone", "bundle"})
 
 
-def read(root: Element, file: str, zone: tzinfo) -> Snapshot:
+def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     """Return the snapshot in a document; times without a zone are in `zone`."""
-    summary = root.find("summary") or Element("summary", {}, root.line)
+    summary = root.find("summary") or XmlElement("summary", {}, root.line)
     snapshot = Snapshot(file, FORMAT, _update_time(summary, zone), _facts(summary))
     snapshot.is_cut_off = (root.find("resources") or root).is_cut_off
     snapshot.nodes = [_node(node) for node in _below(root, "nodes", "node") if node.get("name")]
@@ -51,23 +51,23 @@ def read(root: Element, file: str, zone: tzinfo) -> Snapshot:
     return snapshot
 
 
-def _below(root: Element, section: str, tag: str) -> Iterator[Element]:
+def _below(root: XmlElement, section: str, tag: str) -> Iterator[XmlElement]:
     holder = root.find(section)
     return holder.findall(tag) if holder else iter(())
 
 
-def _flag(element: Element, name: str) -> bool | None:
+def _flag(element: XmlElement, name: str) -> bool | None:
     """Return a flag; None if this version does not have it."""
     value = element.get(name)
     return None if value is None else value.lower() in ("true", "1", "yes")
 
 
-def _update_time(summary: Element, zone: tzinfo) -> int | None:
+def _update_time(summary: XmlElement, zone: tzinfo) -> int | None:
     updated = summary.find("last_update")
     return read_time(updated.get("time"), zone) if updated else None
 
 
-def _facts(summary: Element) -> ClusterFacts:
+def _facts(summary: XmlElement) -> ClusterFacts:
     stack, dc = summary.find("stack"), summary.find("current_dc")
     kind = (stack.get("type") or None) if stack else None
     if dc is None or _flag(dc, "present") is False:
@@ -81,7 +81,7 @@ def _facts(summary: Element) -> ClusterFacts:
     )
 
 
-def _node(node: Element) -> NodeState:
+def _node(node: XmlElement) -> NodeState:
     kind = "guest" if node.get("id_as_resource") else node.get("type")  # a guest is of type remote, too
     roles = [
         role for role, holds in (("DC", _flag(node, "is_dc")), (kind, kind in ("remote", "guest"))) if holds and role
@@ -89,15 +89,15 @@ def _node(node: Element) -> NodeState:
     return NodeState(node.attrib["name"], _state(node), tuple(roles))
 
 
-def _state(node: Element) -> str | None:
+def _state(node: XmlElement) -> str | None:
     flags = ("online", "unclean", "pending", "standby", "maintenance", "standby_onfail")
     return None if _flag(node, "online") is None else NodeFlags(*(bool(_flag(node, flag)) for flag in flags)).state
 
 
-def _resources(root: Element) -> Iterator[ResourceState]:
+def _resources(root: XmlElement) -> Iterator[ResourceState]:
     """Yield a state for each resource and each node where it is active."""
     section = root.find("resources")
-    to_read: list[tuple[Element, str | None, str | None]] = [(section, None, None)] if section else []
+    to_read: list[tuple[XmlElement, str | None, str | None]] = [(section, None, None)] if section else []
     to_read += [(node, None, node.get("name")) for node in _below(root, "nodes", "node")]  # with --group-by-node
     while to_read:
         element, parent, node = to_read.pop(0)
@@ -110,7 +110,7 @@ def _resources(root: Element) -> Iterator[ResourceState]:
         to_read[:0] = [(child, inner_parent, node) for child in element.children]
 
 
-def _resource(element: Element, parent: str | None, node: str | None) -> Iterator[ResourceState]:
+def _resource(element: XmlElement, parent: str | None, node: str | None) -> Iterator[ResourceState]:
     removed = _flag(element, "removed")
     for name in [child.get("name") for child in element.findall("node")] or [node]:
         yield ResourceState(
@@ -121,7 +121,7 @@ def _resource(element: Element, parent: str | None, node: str | None) -> Iterato
         )  # fmt: skip
 
 
-def _attributes(node: Element) -> dict[str, str]:
+def _attributes(node: XmlElement) -> dict[str, str]:
     return {
         name: attribute.attrib.get("value", "")
         for attribute in node.findall("attribute")
@@ -129,26 +129,26 @@ def _attributes(node: Element) -> dict[str, str]:
     }
 
 
-def _histories(root: Element) -> Iterator[tuple[str, Element]]:
+def _histories(root: XmlElement) -> Iterator[tuple[str, XmlElement]]:
     for node in _below(root, "node_history", "node"):
         for history in node.findall("resource_history"):
             yield node.attrib.get("name", ""), history
 
 
-def _fail_count(node: str, history: Element) -> FailCount | None:
+def _fail_count(node: str, history: XmlElement) -> FailCount | None:
     value, last = fail_count(history.get("fail-count")), history.get("last-failure")
     if value is None and last is None:
         return None
     return FailCount(history.attrib.get("id", ""), node, value or "0", history.get("migration-threshold"), last)
 
 
-def _history(root: Element, file: str, zone: tzinfo) -> Iterator[OperationRecord | None]:
+def _history(root: XmlElement, file: str, zone: tzinfo) -> Iterator[OperationRecord | None]:
     for node, history in _histories(root):
         for entry in history.findall("operation_history"):
             yield failure_in_history(entry.attrib, node, history.attrib.get("id", ""), zone, Source(file, entry.line))
 
 
-def _failure(element: Element, file: str, zone: tzinfo) -> OperationRecord | None:
+def _failure(element: XmlElement, file: str, zone: tzinfo) -> OperationRecord | None:
     key = split_key(element.get("op_key")) or split_key(element.get("id")) or _without_key(element)
     if key is None:
         return None
@@ -161,7 +161,7 @@ def _failure(element: Element, file: str, zone: tzinfo) -> OperationRecord | Non
     )  # fmt: skip
 
 
-def _reason(element: Element) -> str | None:
+def _reason(element: XmlElement) -> str | None:
     """Return the exit reason, which versions up to 2.1 escape twice."""
     text = element.attrib.get("exitreason", "")
     for escape, character in _ESCAPES.items():
@@ -169,7 +169,7 @@ def _reason(element: Element) -> str | None:
     return reason_of(text)
 
 
-def _without_key(element: Element) -> tuple[str, str, int] | None:
+def _without_key(element: XmlElement) -> tuple[str, str, int] | None:
     """Return resource, operation and interval from `task` and the id of a history entry."""
     name, task = element.get("op_key") or element.get("id") or "", element.get("task")
     resource = name.removesuffix("_last_failure_0").removesuffix("_last_0")

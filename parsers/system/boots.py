@@ -11,8 +11,8 @@ from datetime import datetime, timezone
 from itertools import pairwise
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import ListedBoot, Panic, SystemFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import ListedBoot, Panic, SystemFacts
 from ha_report.times import microseconds
 from parsers.system.local_times import NodeTime
 

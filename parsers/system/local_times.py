@@ -4,7 +4,7 @@ from datetime import tzinfo
 
 from ha_report.times import SECOND
 from parsers.logs.clock import CachedZone, FileClock, add_years, years_to_add
-from parsers.logs.formats import Stamp
+from parsers.logs.formats import LogTimestamp
 
 
 class NodeTime:
@@ -15,7 +15,7 @@ class NodeTime:
         self.collected_us = collected_us  # naive
         self._cached = CachedZone(zone)
 
-    def instant(self, stamp: Stamp | None) -> int | None:
+    def instant(self, stamp: LogTimestamp | None) -> int | None:
         """Return the instant of a time; without a year, it is the latest one before the files were gathered."""
         if stamp is None:
             return None
@@ -24,7 +24,7 @@ class NodeTime:
         naive_us = self._naive(stamp, self.collected_us)
         return self._cached.to_utc(naive_us) if stamp.offset_s is None else naive_us - stamp.offset_s * SECOND
 
-    def instants(self, stamps: list[Stamp | None]) -> list[int | None]:
+    def instants(self, stamps: list[LogTimestamp | None]) -> list[int | None]:
         """Return the instants of times without zone and year that are in order, and may span years."""
         latest_us, found = self.collected_us, []
         for stamp in reversed(stamps):
@@ -33,6 +33,6 @@ class NodeTime:
         return found[::-1]
 
     @staticmethod
-    def _naive(stamp: Stamp, latest_us: int) -> int:
+    def _naive(stamp: LogTimestamp, latest_us: int) -> int:
         naive_us = FileClock().read(stamp._replace(offset_s=None)).time_us
         return naive_us if stamp.year else add_years(naive_us, years_to_add(naive_us, max(latest_us, 0)))

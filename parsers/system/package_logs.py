@@ -15,9 +15,9 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import PackageChange, SystemFacts
-from parsers.logs.headers import parse_stamp
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import PackageChange, SystemFacts
+from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 from parsers.text.dates import offset_s
 

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from html import unescape
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
 from ha_report.placement.cib.values import milliseconds
 
 _LONGEST = 4000  # characters of a line

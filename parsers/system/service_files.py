@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import ConfigFile, ConfigLine, FolderEntries, SystemFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import ConfigFile, ConfigLine, FolderEntries, SystemFacts
 
 _HEADING = "==> "
 _PROTECTED = " (not gathered: not every account may read it)"

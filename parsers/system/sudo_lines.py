@@ -8,11 +8,11 @@ log_command_execution() of sudo-rs.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.files.private_words import without_private_arguments
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import SudoCommand, SystemFacts
-from parsers.logs.headers import LineReader
+from ha_report.files.sudo_arguments import without_private_arguments
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SudoCommand, SystemFacts
+from parsers.logs.line_headers import LineReader
 from parsers.system.local_times import NodeTime
 from parsers.text.plain_text import plain
 

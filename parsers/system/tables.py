@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import VersionFacts
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import HostEntry, Mount, Setting, SystemFacts, UnitFile
+from ha_report.incident.model.configuration import VersionFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import HostEntry, Mount, SystemFacts, SystemSetting, UnitFile
 
 _LONGEST = 8192  # characters of a line
 _HOST = when_used(r"\w[\w.-]*")
@@ -90,13 +90,13 @@ def packages(versions: VersionFacts) -> SystemFacts:
     """Return the installed packages, if a list has them all."""
     if versions.packages.keys().isdisjoint(_ON_EVERY_NODE):
         return SystemFacts()
-    return SystemFacts(packages=tuple(Setting(name, *version) for name, version in versions.packages.items()))
+    return SystemFacts(packages=tuple(SystemSetting(name, *version) for name, version in versions.packages.items()))
 
 
 def sysctls(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the settings that `sysctl -a` prints."""
     matches = ((_SYSCTL.fullmatch(line), source) for line, source in _rows(lines, file))
-    found = (Setting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
+    found = (SystemSetting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
     return SystemFacts(sysctls=tuple(row for row in found if not _NO_SETTING.fullmatch(row.name)))
 
 
@@ -118,5 +118,5 @@ def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
         elif value := match["value"]:
             number, counted = number + text.count("\n", counted, match.start()), match.start()
             value = f"[{', '.join(filter(None, _IN_LIST.findall(value)))}]" if value[0] == "[" else value.strip('"')
-            found.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
+            found.append(SystemSetting("/".join([*sections, match["name"]]), value, Source(file, number)))
     return SystemFacts(lvm_settings=tuple(found))

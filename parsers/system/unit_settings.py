@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Setting, SystemFacts, UnitSetting
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SystemFacts, SystemSetting, UnitSetting
 
 # Those that should be equal on all nodes: not the state, nor the limits that systemd derives from the size of the memory.
 _COMPARED = when_used(
@@ -35,17 +35,17 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
     if copied := _UNIT_FILE.search(f"/{file}"):
         return SystemFacts(unit_lines=tuple(_assignments(lines, file, copied[0])))
     end = next((number for number, line in enumerate(lines) if line.startswith(_HEADING)), len(lines))
-    compared: list[Setting] = []
-    properties: list[Setting] = []
+    compared: list[SystemSetting] = []
+    properties: list[SystemSetting] = []
     for _, paragraph in groupby(enumerate(lines[:end], start=1), key=lambda row: not row[1]):
         matches = ((_PROPERTY.match(line, 0, _LONGEST), number) for number, line in paragraph)
-        rows = [Setting(match[1], match[2], Source(file, number)) for match, number in matches if match]
+        rows = [SystemSetting(match[1], match[2], Source(file, number)) for match, number in matches if match]
         values = {row.name: row.value for row in rows}
         unit = values.get("Id", "")
         properties += [row._replace(name=f"{unit} {row.name}") for row in rows if unit and row.value]
         if unit.endswith(".service") and values.get("LoadState") == "loaded":
             same = (row for row in rows if _COMPARED.fullmatch(row.name))
-            compared += [Setting(f"{unit} {row.name}", row.value or "-", row.source) for row in same]
+            compared += [SystemSetting(f"{unit} {row.name}", row.value or "-", row.source) for row in same]
     return SystemFacts(
         unit_settings=tuple(compared),
         unit_properties=tuple(properties),

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.dates import MONTHS
-from parsers.text.forms.form import lines_in
+from parsers.text.forms.model import lines_in
 
 _MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),

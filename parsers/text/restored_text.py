@@ -30,15 +30,15 @@ from parsers.text.forms.characters import (
     UNUSUAL_SPACES,
 )
 from parsers.text.forms.export import Export, ExportFacts, log_lines
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined, numbered
+from parsers.text.forms.exported_table import KEYS_AND_VALUES, TABLE, XML_TABLE
 from parsers.text.forms.html_page import HTML_PAGE, XML_PAGE
 from parsers.text.forms.journal import JOURNAL_FORMS
 from parsers.text.forms.json_text import JSON_FORMS
 from parsers.text.forms.log_times import NEWEST_FIRST, OTHER_TIMES
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
+from parsers.text.forms.model import Form, Lines, NumberedLine, joined, numbered
 from parsers.text.forms.prefixes import INDENTED, PREFIXED
 from parsers.text.forms.rtf import RTF
-from parsers.text.forms.table import KEYS_AND_VALUES, TABLE, XML_TABLE
 from parsers.text.forms.terminal import BARE_COLOURS, REDRAWN, RETURNS, SEQUENCES
 from parsers.text.forms.wrapped import FLOWED, WRAPPED
 from parsers.text.forms.xml_lines import ONE_LINE_XML, WRAPPED_XML, XML_IN_TEXT

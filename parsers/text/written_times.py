@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.times import SECOND, instant, named_zone
-from parsers.logs.clock import Moment
-from parsers.logs.headers import microseconds
+from parsers.logs.clock import LineTime
+from parsers.logs.line_headers import microseconds
 from parsers.text.dates import MONTHS, offset_s
 
 _NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
@@ -39,7 +39,7 @@ class WrittenTime(NamedTuple):
     """One reading of a time."""
 
     text: str  # as a log writes it
-    moment: Moment
+    moment: LineTime
     day_first: bool | None = None  # whether the day stood before the month; None if their order cannot be mistaken
 
 
@@ -50,7 +50,7 @@ def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
     """
     if epoch := _EPOCH.fullmatch(text):
         time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
-        return (WrittenTime(instant(time_us).isoformat(), Moment(time_us, absolute=True, dated=True)),)
+        return (WrittenTime(instant(time_us).isoformat(), LineTime(time_us, absolute=True, dated=True)),)
     for spelling in _SPELLINGS if text.count(":") > 1 else ():
         if (found := spelling.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
             return readings
@@ -98,9 +98,9 @@ def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: t
     time_us = (int((naive - datetime(1970, 1, 1)).total_seconds()) + second) * SECOND + microseconds(fraction)  # noqa: DTZ001
     clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
     if year is None:
-        return WrittenTime(f"{_ENGLISH[month]} {day:2} {clock}", Moment(time_us, absolute=False, dated=False))
+        return WrittenTime(f"{_ENGLISH[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
     offset = (part["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
-    moment = Moment(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
+    moment = LineTime(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
     return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)
 
 

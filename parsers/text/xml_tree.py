@@ -22,15 +22,15 @@ UTF_16_MARKS = (b"\xff\xfe", b"\xfe\xff")
 
 
 @dataclass(slots=True)
-class Element:
+class XmlElement:
     """An element, without its text: Pacemaker puts all data into attributes."""
 
     tag: str
     attrib: dict[str, str]
     line: int  # of its start tag; 1 is the first
-    children: list[Element] = field(default_factory=list, repr=False)
+    children: list[XmlElement] = field(default_factory=list, repr=False)
     # All elements of the document, in order.  This element and its descendants are those from _begin to _end.
-    _document: list[Element] = field(default_factory=list, repr=False, compare=False)
+    _document: list[XmlElement] = field(default_factory=list, repr=False, compare=False)
     _begin: int = field(default=0, repr=False, compare=False)
     _end: int | None = field(default=None, repr=False, compare=False)  # None: the document ends within this element
 
@@ -43,11 +43,11 @@ class Element:
         """Return the attribute `name`, or None."""
         return self.attrib.get(name)
 
-    def find(self, tag: str) -> Element | None:
+    def find(self, tag: str) -> XmlElement | None:
         """Return the first child `tag`, or None."""
         return next(self.findall(tag), None)
 
-    def findall(self, tag: str) -> Iterator[Element]:
+    def findall(self, tag: str) -> Iterator[XmlElement]:
         """Yield the children `tag`."""
         return (child for child in self.children if child.tag == tag)
 
@@ -62,16 +62,16 @@ class Element:
             to_copy.extend((child, ET.SubElement(copy, child.tag, child.attrib)) for child in element.children)
         return root
 
-    def iter(self, *tags: str) -> Iterator[Element]:
+    def iter(self, *tags: str) -> Iterator[XmlElement]:
         """Return this element and its descendants in the order of the document; with `tags`, only these."""
         elements = self._document[self._begin : self._end] or [self]
         return (element for element in elements if element.tag in tags) if tags else iter(elements)
 
 
-class Document(NamedTuple):
+class XmlDocument(NamedTuple):
     """The part of a document that could be read, and the error that ended it."""
 
-    root: Element | None
+    root: XmlElement | None
     error: str | None
 
 
@@ -79,7 +79,7 @@ class _EntityDeclared(Exception):
     """The document declares an entity, so that nothing of it is used."""
 
 
-def parse(data: bytes) -> Document:
+def parse(data: bytes) -> XmlDocument:
     """Return the tree of a document; of a damaged one, the part before the damage."""
     skipped = _bytes_before_markup(data)
     markup, lines_before = data[skipped:], data.count(b"\n", 0, skipped)
@@ -104,21 +104,21 @@ def _is_utf_8(data: bytes) -> bool:
     return True
 
 
-def _parse_damaged(data: bytes, lines_before: int, first: Document) -> Document:
+def _parse_damaged(data: bytes, lines_before: int, first: XmlDocument) -> XmlDocument:
     """Parse again with U+FFFD for every byte that is not UTF-8; return the `first` result if that gives nothing."""
     repaired = _parse(data.decode(errors="replace").encode(), lines_before, "UTF-8")
     if repaired.root is None:
         return first
-    return Document(repaired.root, repaired.error or "bytes that are not UTF-8 were replaced")
+    return XmlDocument(repaired.root, repaired.error or "bytes that are not UTF-8 were replaced")
 
 
-def _parse(data: bytes, lines_before: int, encoding: str | None) -> Document:
+def _parse(data: bytes, lines_before: int, encoding: str | None) -> XmlDocument:
     parser = expat.ParserCreate(encoding)
-    open_elements: list[Element] = []
-    elements: list[Element] = []
+    open_elements: list[XmlElement] = []
+    elements: list[XmlElement] = []
 
     def start(tag: str, attrib: dict[str, str]) -> None:
-        element = Element(tag, attrib, parser.CurrentLineNumber + lines_before, [], elements, len(elements))
+        element = XmlElement(tag, attrib, parser.CurrentLineNumber + lines_before, [], elements, len(elements))
         if open_elements:
             open_elements[-1].children.append(element)
         open_elements.append(element)
@@ -133,10 +133,10 @@ def _parse(data: bytes, lines_before: int, encoding: str | None) -> Document:
     try:
         parser.Parse(data, True)
     except _EntityDeclared:
-        return Document(None, "the document declares entities, which are not read")
+        return XmlDocument(None, "the document declares entities, which are not read")
     except (expat.ExpatError, ValueError, LookupError) as problem:
-        return Document(elements[0] if elements else None, _error_text(problem, lines_before))
-    return Document(elements[0] if elements else None, None)
+        return XmlDocument(elements[0] if elements else None, _error_text(problem, lines_before))
+    return XmlDocument(elements[0] if elements else None, None)
 
 
 def _refuse_entity(*_declaration: object) -> None:

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.audit_result import Audit, Holds, Problem, Scenario
-from ha_report.incident.check_result import Level
 from ha_report.incident.grouping import grouped
-from ha_report.incident.phrases import listed, some
+from ha_report.incident.results.audit import Audit, Holds, Problem, Scenario
+from ha_report.incident.results.check_result import CheckLevel
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.translation import Phrase
-from reports.audit import words
-from reports.remedy_steps import RemedyStep, remedy_steps
-from reports.terminal_finding import command_line, place_of
-from reports.terminal_style import Terminal, columns, wrapped
+from reports.audit import sentences as words
+from reports.findings.remedy_steps import RemedyStep, remedy_steps
+from reports.terminal.finding import command_line, place_of
+from reports.terminal.style import Terminal, columns, wrapped
 
 PROBLEM_LINES, HEALTHY_LINES = 6, 10
 _FEW_RESOURCES = 3  # with the same advice, that are named
@@ -19,7 +19,7 @@ _MOST_SUMMARY_LINES = 24  # below the problems
 
 def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
     """Return the verdict, the problems, and as much of the rest as fits."""
-    problems = [problem for problem in audit.problems if problem.level is not Level.ADVICE]
+    problems = [problem for problem in audit.problems if problem.level is not CheckLevel.ADVICE]
     lines = terminal.wrapped(words.headline(audit), style=words.headline_style(audit))
     for problem in problems:
         lines += ["", *_problem_lines(audit, problem, terminal)]
@@ -41,11 +41,13 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
 
 def _summary(audit: Audit) -> Iterator[str]:
     """Yield what is no alarm, the most useful first."""
-    losses = [row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, Level.ADVICE)]
+    losses = [
+        row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, CheckLevel.ADVICE)
+    ]
     if audit.differences:
         yield words.differences(some(audit.differences))
     yield from map(_loss, losses[:1])
-    for rule, (first, *others) in grouped(audit.of_level(Level.ADVICE), lambda problem: problem.rule).items():
+    for rule, (first, *others) in grouped(audit.of_level(CheckLevel.ADVICE), lambda problem: problem.rule).items():
         resources = {name for problem in (first, *others) for name in problem.resources}
         if len(resources) > _FEW_RESOURCES:
             yield Phrase("Advice on {count} resources [{rule}]", count=str(len(resources)), rule=rule)

@@ -5,13 +5,13 @@ Its matrix has a row for each service, a column for the loss of each node, and o
 
 from typing import NamedTuple
 
-from ha_report.incident.audit_result import Audit, Ending, Fate, Problem, Service
-from ha_report.incident.check_result import Level
+from ha_report.incident.results.audit import Audit, AuditedService, Fate, Problem, ServiceOutcome
+from ha_report.incident.results.check_result import CheckLevel
 from ha_report.translation import Phrase
-from reports.audit import words
+from reports.audit import sentences
+from reports.findings.remedy_steps import RemedyStep, has_alternatives, remedy_steps
 from reports.html.environment import environment, rendered
-from reports.language import language_of
-from reports.remedy_steps import RemedyStep, has_alternatives, remedy_steps
+from reports.text.language import language_of
 
 STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "audit.css")
 SCRIPTS = ("page_data.js", "copy.js")
@@ -33,15 +33,15 @@ class Cell(NamedTuple):
         return _SIGNS[self.style]
 
 
-class Row(NamedTuple):
+class ServiceRow(NamedTuple):
     """A service with a cell for each lost node; None where that does not affect it."""
 
-    service: Service
+    service: AuditedService
     losses: list[Cell | None]
     own: Cell | None
 
 
-def rows_of(audit: Audit) -> list[Row]:
+def rows_of(audit: Audit) -> list[ServiceRow]:
     """Return the services that run, those with problems first."""
     numbered = list(enumerate(audit.scenarios))
     problems: dict[tuple[int, str], int] = {}
@@ -62,7 +62,7 @@ def rows_of(audit: Audit) -> list[Row]:
                 cell(place, fate) for fate in found.fates if fate.service == found.service
             )
     rows = [
-        Row(
+        ServiceRow(
             service,
             [loss.get(service.name) for loss in losses],
             min(own.get(service.name, ()), key=_rank, default=None),
@@ -79,12 +79,12 @@ def _rank(cell: Cell) -> int:
 
 def _cell(fate: Fate, problem: int | None, *, is_accepted: bool) -> Cell:
     if is_accepted:
-        return Cell("soft", words.ending(fate), Phrase("accepted"), problem)
-    if fate.level in (Level.WILL_FAIL, Level.AT_RISK) or fate.ending is Ending.NOT_NOTICED:
-        style = "bad" if fate.level is Level.WILL_FAIL else "warn"
+        return Cell("soft", sentences.ending(fate), Phrase("accepted"), problem)
+    if fate.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or fate.ending is ServiceOutcome.NOT_NOTICED:
+        style = "bad" if fate.level is CheckLevel.WILL_FAIL else "warn"
     else:  # only what runs already gets a tick
-        style = "good" if fate.ending is Ending.CONTINUES and fate.start is None else "soft"
-    return Cell(style, words.ending(fate), words.remark(fate), problem, fate.proof)
+        style = "good" if fate.ending is ServiceOutcome.CONTINUES and fate.start is None else "soft"
+    return Cell(style, sentences.ending(fate), sentences.remark(fate), problem, fate.proof)
 
 
 def render(audit: Audit, language: str = "en") -> str:
@@ -98,9 +98,9 @@ def render(audit: Audit, language: str = "en") -> str:
         STYLES,
         SCRIPTS,
         audit=audit,
-        words=words,
+        words=sentences,
         steps_of=steps_of,
-        levels=list(Level),
+        levels=list(CheckLevel),
         rows=rows_of(audit),
         losses=[scenario for scenario in audit.scenarios if not scenario.resources],
         has_shells=any(has_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),

@@ -9,13 +9,13 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from ha_report.incident.changes.change import differ
-from ha_report.incident.finding import Finding
+from ha_report.incident.changes.model import differ
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import RUNNING, ResourceState, base_name
+from ha_report.incident.model.core import RUNNING, ResourceState, base_name
+from ha_report.incident.results.finding import Finding
 from ha_report.times import utc
-from reports.configuration_table import settings_of, versions_of
-from reports.formatting import count_text, operation_text, result_text, window_text
+from reports.content.configuration_table import settings_of, versions_of
+from reports.text.formatting import count_text, operation_text, result_text, window_text
 
 Values = dict[tuple[str, str], str]  # subject and name -> value
 Direction = Literal["worse", "better"]
@@ -29,7 +29,7 @@ PARTS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
 NEW, GONE, CHANGED = "new", "gone", "changed"
 
 
-class Change(NamedTuple):
+class ChangedValue(NamedTuple):
     """One value that differs; None where one side lacks it."""
 
     subject: str
@@ -43,18 +43,18 @@ class Change(NamedTuple):
         return NEW if self.before is None else GONE if self.after is None else CHANGED
 
 
-class Part(NamedTuple):
+class DiffSection(NamedTuple):
     """The changes on one subject, such as the configuration."""
 
     title: str
-    changes: tuple[Change, ...]  # those for the worse first
+    changes: tuple[ChangedValue, ...]  # those for the worse first
 
-    def direction(self, change: Change) -> Direction | None:
+    def direction(self, change: ChangedValue) -> Direction | None:
         """Return whether one of its changes is for the "worse" or for the "better"; None if it is neither."""
         return direction_of(self.title, change)
 
 
-def direction_of(part: str, change: Change) -> Direction | None:
+def direction_of(part: str, change: ChangedValue) -> Direction | None:
     """Return "worse" or "better"; None for a change that is neither, such as that of a version."""
     before, after = trouble(part, change, change.before), trouble(part, change, change.after)
     if change.before is None and after:  # what is new and does not work
@@ -64,7 +64,7 @@ def direction_of(part: str, change: Change) -> Direction | None:
     return "worse" if after > before else "better"
 
 
-def trouble(part: str, change: Change, value: str | None) -> float | None:
+def trouble(part: str, change: ChangedValue, value: str | None) -> float | None:
     """Return how bad a value is, 0 for a good one; None if that cannot be said."""
     if part == FINDINGS:
         return SEVERITIES.get(change.subject, 0.0) if value else 0.0
@@ -87,7 +87,7 @@ def number(value: str | None) -> float:
     return float(digits[0].replace(",", "")) if digits else 0.0
 
 
-def node_trouble(change: Change, state: str) -> float | None:
+def node_trouble(change: ChangedValue, state: str) -> float | None:
     """Return how bad the state of a node is."""
     if change.name != "state" or state == "not known":
         return None
@@ -103,13 +103,13 @@ def resource_trouble(state: str) -> float | None:
     return 2.0 if words & {"failed", "blocked"} or words == {"Stopped"} else 0.0
 
 
-def worst_first(part: str, changes: Iterable[Change]) -> tuple[Change, ...]:
+def worst_first(part: str, changes: Iterable[ChangedValue]) -> tuple[ChangedValue, ...]:
     """Return the changes of a part: those for the worse, for the better, then the others."""
     order = ("worse", "better", None)
     return tuple(sorted(changes, key=lambda change: order.index(direction_of(part, change))))
 
 
-def headline(parts: Iterable[Part]) -> str | None:
+def headline(parts: Iterable[DiffSection]) -> str | None:
     """Return the worst change as a sentence, else the best one; None if no change is either."""
     directed = [(direction_of(part.title, change), part.title, change) for part in parts for change in part.changes]
     for wanted in ("worse", "better"):
@@ -119,7 +119,7 @@ def headline(parts: Iterable[Part]) -> str | None:
     return None
 
 
-def importance(part: str, change: Change) -> int:
+def importance(part: str, change: ChangedValue) -> int:
     """Return the place of a change among those that may be the headline, 0 for the first."""
     is_detail = part == FAILURES or change.name.startswith("fail count")
     if is_detail:
@@ -127,7 +127,7 @@ def importance(part: str, change: Change) -> int:
     return len(PARTS) if part == FINDINGS and change.subject != "error" else PARTS.index(part)
 
 
-def sentence(part: str, change: Change, direction: str) -> str:
+def sentence(part: str, change: ChangedValue, direction: str) -> str:
     """Return a change as a sentence."""
     is_worse = direction == "worse"
     if part == FINDINGS:
@@ -155,12 +155,12 @@ class Side(NamedTuple):
     window: str
 
 
-class Difference(NamedTuple):
+class IncidentDiff(NamedTuple):
     """All differences between two incidents."""
 
     before: Side
     after: Side
-    parts: tuple[Part, ...]  # only those with changes
+    parts: tuple[DiffSection, ...]  # only those with changes
     still: tuple[str, ...]  # titles of the findings that both have
     version: str  # of the program that compared them
 
@@ -190,20 +190,20 @@ class Difference(NamedTuple):
 
 def compare(
     before: tuple[Incident, Sequence[Finding]], after: tuple[Incident, Sequence[Finding]], *, version: str
-) -> Difference:
+) -> IncidentDiff:
     """Return what differs between two incidents, each given with its findings."""
     first, second = before[0], after[0]
     parts = (
-        Part(FINDINGS, changed_findings(before[1], after[1])),
-        Part(FAILURES, changes(failures(first), failures(second))),
-        Part("Versions", changes(versions(first), versions(second))),
-        Part("Configuration", changes(settings(first), settings(second))),
-        Part(NODES, changes(cluster_and_nodes(first), cluster_and_nodes(second))),
-        Part(RESOURCES, changes(resources(first), resources(second))),
-        Part(PLACEMENT, changes(current_nodes(first), current_nodes(second))),
+        DiffSection(FINDINGS, changed_findings(before[1], after[1])),
+        DiffSection(FAILURES, changes(failures(first), failures(second))),
+        DiffSection("Versions", changes(versions(first), versions(second))),
+        DiffSection("Configuration", changes(settings(first), settings(second))),
+        DiffSection(NODES, changes(cluster_and_nodes(first), cluster_and_nodes(second))),
+        DiffSection(RESOURCES, changes(resources(first), resources(second))),
+        DiffSection(PLACEMENT, changes(current_nodes(first), current_nodes(second))),
     )
     old_findings = set(map(identity, before[1]))
-    return Difference(
+    return IncidentDiff(
         before=side(first),
         after=side(second),
         parts=tuple(part._replace(changes=worst_first(*part)) for part in parts if part.changes),
@@ -218,11 +218,11 @@ def side(incident: Incident) -> Side:
     return Side(", ".join(incident.sources), incident.cluster.name, window_text((utc(begin), utc(end))))
 
 
-def changes(before: Values, after: Values) -> tuple[Change, ...]:
+def changes(before: Values, after: Values) -> tuple[ChangedValue, ...]:
     """Return the values that differ: those of `after` in its order, then those that are gone."""
     keys = dict.fromkeys([*after, *before])
     return tuple(
-        Change(*key, before.get(key), after.get(key)) for key in keys if differ(before.get(key), after.get(key))
+        ChangedValue(*key, before.get(key), after.get(key)) for key in keys if differ(before.get(key), after.get(key))
     )
 
 
@@ -231,17 +231,17 @@ def identity(finding: Finding) -> tuple[str, str | None, str | None, str | None]
     return finding.rule, finding.symptom, finding.resource, finding.node
 
 
-def changed_findings(before: Sequence[Finding], after: Sequence[Finding]) -> tuple[Change, ...]:
+def changed_findings(before: Sequence[Finding], after: Sequence[Finding]) -> tuple[ChangedValue, ...]:
     """Return the findings that only one side has, the new ones first."""
     old, new = set(map(identity, before)), set(map(identity, after))
     return (
         *(
-            Change(finding.severity, finding.rule, None, finding.title)
+            ChangedValue(finding.severity, finding.rule, None, finding.title)
             for finding in after
             if identity(finding) not in old
         ),
         *(
-            Change(finding.severity, finding.rule, finding.title, None)
+            ChangedValue(finding.severity, finding.rule, finding.title, None)
             for finding in before
             if identity(finding) not in new
         ),

@@ -7,9 +7,9 @@ import json
 import textwrap
 from collections.abc import Iterator
 
-from reports.control_characters import encodable, one_line
-from reports.difference.compare import CHANGED, GONE, NEW, Change, Difference, Part
-from reports.markdown_text import code, code_in_cell, escaped, row
+from reports.difference.compare import CHANGED, GONE, NEW, ChangedValue, DiffSection, IncidentDiff
+from reports.markdown.escaping import code, code_in_cell, escaped, row
+from reports.text.control_characters import encodable, one_line
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}
@@ -17,7 +17,7 @@ COLOURS = {"worse": "31", "better": "32"}
 STYLES = ("page.css", "cards.css", "tables.css", "difference.css", "print.css")
 
 
-def lines(difference: Difference, *, colour: bool) -> Iterator[str]:
+def lines(difference: IncidentDiff, *, colour: bool) -> Iterator[str]:
     """Yield the lines to print."""
     yield from wrapped(difference.headline, "")
     if difference.headline != difference.sentence:
@@ -37,13 +37,13 @@ def lines(difference: Difference, *, colour: bool) -> Iterator[str]:
         yield from (line for title in ("Still found:", *difference.still) for line in wrapped(title, "  "))
 
 
-def change_lines(change: Change, colour: str | None) -> Iterator[str]:
+def change_lines(change: ChangedValue, colour: str | None) -> Iterator[str]:
     """Yield the lines of one change; `colour` is a code of the terminal."""
     for line in wrapped(sentence_of(change), f"  {SIGNS[change.kind]} "):
         yield f"\x1b[{colour}m{line}\x1b[0m" if colour else line
 
 
-def sentence_of(change: Change) -> str:
+def sentence_of(change: ChangedValue) -> str:
     """Return "r_ip parameter nic: eth0 -> eth1"."""
     values = " -> ".join(value for value in (change.before, change.after) if value is not None)
     return f"{change.subject} {change.name}: {values}"
@@ -54,7 +54,7 @@ def wrapped(text: str, first: str) -> list[str]:
     return textwrap.wrap(one_line(text), WIDTH, initial_indent=first, subsequent_indent=" " * len(first) + "  ")
 
 
-def markdown(difference: Difference) -> str:
+def markdown(difference: IncidentDiff) -> str:
     """Return the differences as Markdown, to paste into a bug tracker."""
     output = [f"## {escaped(difference.headline)}", ""]
     if difference.headline != difference.sentence:
@@ -70,19 +70,19 @@ def markdown(difference: Difference) -> str:
     return encodable("\n".join(output) + "\n")
 
 
-def change_row(change: Change, direction: str | None) -> str:
+def change_row(change: ChangedValue, direction: str | None) -> str:
     """Return a change as a row of a table."""
     sign = f"{SIGNS[change.kind]} {direction}" if direction else SIGNS[change.kind]
     values = (code_in_cell(value or "") for value in (change.before, change.after))
     return row((sign, code_in_cell(change.subject), escaped(change.name), *values))
 
 
-def entry(part: Part, change: Change) -> dict[str, str | None]:
+def entry(part: DiffSection, change: ChangedValue) -> dict[str, str | None]:
     """Return a change as JSON has it."""
     return {"kind": change.kind, **change._asdict(), "direction": part.direction(change)}
 
 
-def as_json(difference: Difference) -> str:
+def as_json(difference: IncidentDiff) -> str:
     """Return the differences as JSON."""
     document = {
         "schema": "ha-report-diff/1",
@@ -99,7 +99,7 @@ def as_json(difference: Difference) -> str:
     return json.dumps(document, ensure_ascii=True, indent=1) + "\n"
 
 
-def render(difference: Difference) -> str:
+def render(difference: IncidentDiff) -> str:
     """Return the differences as one self-contained page."""
     from reports.html.environment import environment, rendered  # noqa: PLC0415 - loads Jinja
 

@@ -1,8 +1,8 @@
 """The table of resources by nodes: which rows are shown at once, and which row a finding or resource links to."""
 
-from ha_report.incident.finding import Finding
-from ha_report.incident.model import base_name
-from ha_report.incident.node_answers import ClusterAnswers, NodeAnswer, ResourceAnswers
+from ha_report.incident.model.core import base_name
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.results.placement_answers import ClusterAnswers, NodeAnswer, ResourceAnswers
 
 FEW_RESOURCES = 15  # a table as short as this needs no folding
 

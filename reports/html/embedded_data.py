@@ -12,11 +12,11 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from ha_report.incident.model import Source
-from reports.control_characters import encodable
-from reports.event_rows import severest
-from reports.json_report import without_events
-from reports.report_data import Report
+from ha_report.incident.model.core import Source
+from reports.content.event_importance import severest
+from reports.content.report_data import Report
+from reports.exports.report_json import without_events
+from reports.text.control_characters import encodable
 
 LONG = 60_000  # characters; shorter data stays readable and needs no DecompressionStream in the browser
 LEVEL = 3  # of gzip: 6 takes more than twice as long and saves a hundredth of a page

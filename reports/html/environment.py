@@ -14,10 +14,10 @@ from jinja2.bccache import Bucket
 from markupsafe import Markup, escape
 
 from ha_report import __version__
-from reports.control_characters import encodable, visible
-from reports.formatting import list_text
 from reports.html.markup import breakable, phrase, prose, unbroken
-from reports.language import ENGLISH, Language
+from reports.text.control_characters import encodable, visible
+from reports.text.formatting import list_text
+from reports.text.language import ENGLISH, Language
 
 TEMPLATES = Path(__file__).parents[1] / "templates"
 

@@ -13,10 +13,10 @@ from markupsafe import Markup, escape
 from ha_report.files.safe_regex import when_used
 from ha_report.times import TimeWord, instant
 from ha_report.translation import gap_behind, with_words
-from reports.control_characters import visible
-from reports.formatting import clock_text, iso_time, message_text
-from reports.language import ENGLISH, Language
-from reports.report_data import MergedEvent
+from reports.content.report_data import MergedEvent
+from reports.text.control_characters import visible
+from reports.text.formatting import clock_text, iso_time, message_text
+from reports.text.language import ENGLISH, Language
 
 # A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _PLACE = when_used("\ue000(\\d{1,6})\ue001")

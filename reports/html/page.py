@@ -13,14 +13,22 @@ from typing import NamedTuple
 import jinja2
 from markupsafe import Markup
 
-from ha_report.incident.finding import Finding, Topic
-from ha_report.incident.model import Source, base_name
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.results.finding import Finding, Topic
 from ha_report.times import local
-from reports import markdown
-from reports.differences_table import differences_table
-from reports.excerpts import shortened_story
-from reports.finding_parts import further_reading, parts_beside_proof, short_title
-from reports.formatting import (
+from reports.content.differences_table import differences_table
+from reports.content.excerpts import shortened_story
+from reports.content.node_cards import counts_by_node, counts_by_resource
+from reports.content.report_data import Report
+from reports.findings.labelled_parts import further_reading, parts_beside_proof, short_title
+from reports.findings.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
+from reports.html.answers_table import AnswersTable
+from reports.html.embedded_data import data_block, report_blocks
+from reports.html.environment import environment, escaped, rendered
+from reports.html.markup import event_table_rows, marked, number, path_printer, time_element
+from reports.markdown import ticket
+from reports.postmortem.as_markdown import text_of
+from reports.text.formatting import (
     clock_text,
     common_day,
     common_folder,
@@ -29,15 +37,7 @@ from reports.formatting import (
     size_text,
     window_text,
 )
-from reports.html.answers_table import AnswersTable
-from reports.html.embedded_data import data_block, report_blocks
-from reports.html.environment import environment, escaped, rendered
-from reports.html.markup import event_table_rows, marked, number, path_printer, time_element
-from reports.language import Language, language_of
-from reports.node_cards import counts_by_node, counts_by_resource
-from reports.postmortem.as_markdown import text_of
-from reports.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
-from reports.report_data import Report
+from reports.text.language import Language, language_of
 from reports.timeline.layout import TimelineLayout
 from reports.timeline.svg import SvgWriter
 
@@ -70,7 +70,7 @@ class FindingsBelow(NamedTuple):
 
 def render(report: Report, language: str = "en", as_markdown: str | None = None) -> str:
     """Return the text of index.html; `as_markdown` is the report as Markdown, made here if it is not given."""
-    as_markdown = markdown.render(report, language) if as_markdown is None else as_markdown
+    as_markdown = ticket.render(report, language) if as_markdown is None else as_markdown
     blocks = [*report_blocks(report), data_block("colours", node_colours(report))]
     report = report.in_local_time
     templates = page_environment(report, language_of(language))
@@ -174,7 +174,7 @@ def shell_switch(report: Report) -> str | None:
 
 def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
     """Return one finding as Markdown, to be copied."""
-    return "\n".join(markdown.finding_lines(finding, report, say))
+    return "\n".join(ticket.finding_lines(finding, report, say))
 
 
 def risky_settings(report: Report) -> dict[Source, Finding]:

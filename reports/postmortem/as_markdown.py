@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from reports.language import Language, language_of
-from reports.markdown_finding import prose
-from reports.markdown_text import code, header, row
-from reports.report_data import Block, Postmortem, Report
+from reports.content.report_data import Postmortem, PostmortemBlock, Report
+from reports.markdown.escaping import code, header, row
+from reports.markdown.finding import prose
+from reports.text.language import Language, language_of
 
 
 def render(report: Report, language: str = "en") -> str:
@@ -23,7 +23,7 @@ def text_of(postmortem: Postmortem | None, say: Language) -> str:
     return "\n\n".join(paragraphs) + "\n"
 
 
-def _lines(block: Block, say: Language) -> Iterator[str]:
+def _lines(block: PostmortemBlock, say: Language) -> Iterator[str]:
     rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
     if block.kind == "table":
         yield from (*header(rows[0]), *map(row, rows[1:]))

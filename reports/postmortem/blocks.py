@@ -4,20 +4,20 @@ from collections.abc import Iterable
 
 from ha_report.incident.wording.statements import Statement
 from ha_report.translation import Phrase
-from reports.report_data import Block
+from reports.content.report_data import PostmortemBlock
 
 MOST_ITEMS = 12
 
 
-def paragraph(sentences: Iterable[str | Statement]) -> tuple[Block, ...]:
+def paragraph(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
     """Return sentences as a paragraph; nothing if there are none."""
     listed = list(sentences)
     text = Phrase.joined(dict.fromkeys(map(_text, listed)))
     facts = tuple(fact for sentence in listed for fact in _facts(sentence))
-    return (Block("paragraph", ((text,),), (facts,)),) if text else ()
+    return (PostmortemBlock("paragraph", ((text,),), (facts,)),) if text else ()
 
 
-def bullets(sentences: Iterable[str | Statement]) -> tuple[Block, ...]:
+def bullets(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
     """Return sentences as a list, each once; a single one is a paragraph."""
     items = list({_text(sentence): sentence for sentence in sentences}.values())
     if len(items) <= 1:
@@ -25,7 +25,7 @@ def bullets(sentences: Iterable[str | Statement]) -> tuple[Block, ...]:
     if rest := items[MOST_ITEMS:]:
         more = Phrase("{count} more entries are omitted", count=f"{len(rest) + 1:,}")
         items[MOST_ITEMS - 1 :] = [Statement(more, tuple(fact for each in rest for fact in _facts(each)), ())]
-    return (Block("list", tuple((_text(item),) for item in items), tuple(map(_facts, items))),)
+    return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_facts, items))),)
 
 
 def _text(sentence: str | Statement) -> str:

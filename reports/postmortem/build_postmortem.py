@@ -2,50 +2,50 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.changes.change import TICKET
+from ha_report.incident.changes.model import TICKET
 from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import Statement, alike, began, recurred, service_interruption, stating, told
 from ha_report.incident.wording.times import clock_of
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
-from reports.excerpts import important_steps, story_step
+from reports.content.excerpts import important_steps, story_step
+from reports.content.report_data import Postmortem, PostmortemBlock, Report
 from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
 from reports.postmortem.cause import as_sentence, cause_blocks, has_cause, stated
-from reports.postmortem.for_outsiders import without_accounts
+from reports.postmortem.internal_details import without_accounts
+from reports.postmortem.scope import Subject
 from reports.postmortem.sequence import relevant_steps
-from reports.postmortem.subject import Subject
-from reports.report_data import Block, Postmortem, Report
 
 MOST_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
-_TRIGGERS = (Kind.FAILED, Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN, Kind.FENCING_FAILED)
+_TRIGGERS = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.FENCING_FAILED)
 _OPEN_MATTERS = (
-    Kind.ABSENT,
-    Kind.SPLIT,
-    Kind.NO_QUORUM,
-    Kind.FENCING_FAILED,
-    Kind.STANDBY,
-    Kind.MAINTENANCE,
+    FactKind.ABSENT,
+    FactKind.SPLIT,
+    FactKind.NO_QUORUM,
+    FactKind.FENCING_FAILED,
+    FactKind.STANDBY,
+    FactKind.MAINTENANCE,
 )
-_OF_RUNS = (Kind.RAN, Kind.PROMOTED, Kind.DOWN, *TRANSFERS)
-_MEASURES = (Kind.CHANGED, Kind.CLEANED_UP, Kind.FENCED, Kind.FENCING_CONFIRMED)
+_OF_RUNS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
+_MEASURES = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
 _FENCING = Phrase("To fence a server is to force it off, so that another can safely take over.")
 _TERMS = {
-    Kind.FENCED: _FENCING,
-    Kind.FENCING_FAILED: _FENCING,
-    Kind.FENCING_REQUESTED: _FENCING,
-    Kind.NO_QUORUM: Phrase("Quorum is the majority that servers need in order to run services."),
-    Kind.PROMOTED: Phrase("The promoted copy of a service is its primary."),
+    FactKind.FENCED: _FENCING,
+    FactKind.FENCING_FAILED: _FENCING,
+    FactKind.FENCING_REQUESTED: _FENCING,
+    FactKind.NO_QUORUM: Phrase("Quorum is the majority that servers need in order to run services."),
+    FactKind.PROMOTED: Phrase("The promoted copy of a service is its primary."),
 }
 
 
-def postmortem_of(incident: Incident, report: Report, story: Sequence[Step]) -> Postmortem:
+def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep]) -> Postmortem:
     """Return the postmortem of the incident that the headline of the report is about."""
     subject = Subject(incident, report)
     if report.verdict.severity != "error" and not (report.state.has_trouble or subject.finding):
@@ -74,7 +74,7 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
     """Yield what went wrong first and why, how long service was interrupted, and whether it is over."""
     state = subject.report.state
     yield from _opening(subject)
-    if outages := impact.outages(subject) or subject.of_kind(Kind.NOT_PROMOTED):
+    if outages := impact.outages(subject) or subject.of_kind(FactKind.NOT_PROMOTED):
         yield service_interruption(subject.incident, outages)
     elif state.outages:
         yield Phrase("The incident is not known to be over.")
@@ -98,11 +98,13 @@ def _opening(subject: Subject) -> Iterator[str | Statement]:
 def _first_trouble(subject: Subject) -> Statement | None:
     """Return the first thing that went wrong; the failures of one operation are counted over all nodes."""
     unplanned = [fact for fact in subject.of_kind(*_TRIGGERS) if fact.how != "request"]
-    outages = [fact._replace(end=None) for fact in subject.of_kind(Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE)]
-    if not (troubles := unplanned or outages or subject.of_kind(Kind.ABSENT)):
+    outages = [
+        fact._replace(end=None) for fact in subject.of_kind(FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE)
+    ]
+    if not (troubles := unplanned or outages or subject.of_kind(FactKind.ABSENT)):
         return None
     first, clock = troubles[0], clock_of(subject.incident)
-    failure = Kind.FAILED, first.resource, first.detail, first.how
+    failure = FactKind.FAILED, first.resource, first.detail, first.how
     same = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
     return recurred(same, clock) if len(same) > 1 else began(subject.incident, alike(troubles)[0], clock)
 
@@ -121,23 +123,25 @@ def _impact(subject: Subject) -> Sequence[str | Statement]:
     return [UNKNOWN_IMPACT]
 
 
-def _timeline(subject: Subject, steps: Sequence[Step]) -> Iterator[Block]:
+def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[PostmortemBlock]:
     """Yield the table of the main steps, and what its terms mean."""
     if not steps:
         return
     clock = clock_of(subject.incident)
     shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MOST_LINES))]
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
-    yield Block("table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown)))
+    yield PostmortemBlock(
+        "table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown))
+    )
     notes = [_TERMS[step.facts[0].kind] for step in shown if step.facts[0].kind in _TERMS]
-    if any(step.facts[0].kind is Kind.TICKET or step.facts[0].how == TICKET for step in shown):
+    if any(step.facts[0].kind is FactKind.TICKET or step.facts[0].how == TICKET for step in shown):
         notes.append(Phrase("A ticket is the permission for one site to run a service."))
     if len(shown) < len(steps):
         notes.insert(0, Phrase("These are the main {count} of {all} events.", count=len(shown), all=f"{len(steps):,}"))
     yield from paragraph(notes)
 
 
-def _done(subject: Subject, steps: Sequence[Step]) -> Iterator[Statement]:
+def _done(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
     first_failure_us = next((fact.time_us for fact in subject.of_kind(*_TRIGGERS)), None)
     later = [step for step in steps if (step.time_us or 0) > (first_failure_us or subject.onset_us or subject.end_us)]
@@ -151,17 +155,17 @@ def _done(subject: Subject, steps: Sequence[Step]) -> Iterator[Statement]:
             yield began(subject.incident, final, None)
 
 
-def _remaining(subject: Subject, steps: Sequence[Step]) -> Iterator[str | Statement]:
+def _remaining(subject: Subject, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end.  Of a service that is down, its bans go without saying."""
     incident, finding = subject.incident, subject.origin or subject.finding
     troubles = list(subject.lasting_outages())
     running = subject.resources - {fact.resource for fact in troubles}
-    bans = [fact for fact in subject.of_kind(Kind.BANNED) if fact.lasts and fact.resource in running]
-    holds = lasting_of_services(incident, sorted(subject.resources), Kind.HELD)
-    certain = [fact for fact in troubles if fact.kind is not Kind.UNSEEN]
-    links = [] if lasting(incident, Kind.ABSENT, Kind.SPLIT) else lasting(incident, Kind.LINK_DOWN)
+    bans = [fact for fact in subject.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
+    holds = lasting_of_services(incident, sorted(subject.resources), FactKind.HELD)
+    certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
+    links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
     yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_OPEN_MATTERS)], None)
-    last_us = max((fact.span[1] for fact in subject.of_kind(Kind.FAILED)), default=subject.onset_us or 0)
-    was_changed = any(step.facts[0].kind is Kind.CHANGED and (step.time_us or 0) > last_us for step in steps)
+    last_us = max((fact.span[1] for fact in subject.of_kind(FactKind.FAILED)), default=subject.onset_us or 0)
+    was_changed = any(step.facts[0].kind is FactKind.CHANGED and (step.time_us or 0) > last_us for step in steps)
     if (troubles or bans or subject.report.state.flapping) and has_cause(finding) and not was_changed:
         yield UNKNOWN_REPAIR

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.finding import Aspect, Finding, Topic
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.operations.failure_wording import exited_with
+from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
-from reports.finding_parts import reworded, without_clue
+from reports.content.report_data import PostmortemBlock
+from reports.findings.labelled_parts import reworded, without_clue
 from reports.postmortem.blocks import paragraph
-from reports.postmortem.for_outsiders import with_whole_paths, without_source_place
-from reports.postmortem.subject import Subject
-from reports.report_data import Block
+from reports.postmortem.internal_details import with_whole_paths, without_source_place
+from reports.postmortem.scope import Subject
 
 MOST_DETAILS = 2  # sentences
 MOST_OTHER_CAUSES = 2
@@ -31,7 +31,7 @@ def _has_only_exit_status(title: object) -> bool:
     )
 
 
-def cause_blocks(subject: Subject) -> Iterator[Block]:
+def cause_blocks(subject: Subject) -> Iterator[PostmortemBlock]:
     """Yield the details of the cause that the summary states, and further causes; of an unknown one, what is known."""
     finding = subject.origin or subject.finding
     if finding is None or not has_cause(finding):
@@ -74,7 +74,7 @@ def _details(subject: Subject, finding: Finding) -> list[str]:
     changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
     faulty = finding.claim.faulty
     if triggers := _triggers(subject):
-        is_chain = not (faulty or subject.of_kind(Kind.FAILED))  # its last reason is what the trigger brought about
+        is_chain = not (faulty or subject.of_kind(FactKind.FAILED))  # its last reason is what the trigger brought about
         return [*triggers, *([part.sentence for part in parts if part.proof][-1:] if is_chain else details)]
     if subject.causing_changes and not changes:  # a chain of reasons, which ends with its origin
         return _origin(subject) or details
@@ -100,12 +100,12 @@ def _sentences(text: str) -> list[str]:
     return [text]
 
 
-def _quotation(subject: Subject, title: str) -> Iterator[Block]:
+def _quotation(subject: Subject, title: str) -> Iterator[PostmortemBlock]:
     """Yield the deciding message, unless the title has it."""
     for part in subject.parts(Aspect.SAID)[:1]:
         if part.words and part.words not in title:
             yield from paragraph([Phrase("The error message was:")])
-            yield Block("quotation", ((without_source_place(part.words),),))
+            yield PostmortemBlock("quotation", ((without_source_place(part.words),),))
 
 
 def _other_causes(subject: Subject, first: Finding) -> list[Finding]:

@@ -2,20 +2,20 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.facts.all_facts import during, facts_of
 from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
-from ha_report.incident.facts.listing import during, facts_of
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
 from ha_report.incident.wording.statements import Statement, told, total_downtime
 from ha_report.incident.wording.times import clock_of
-from reports.no_failure import has_logs
-from reports.postmortem.subject import Subject
+from reports.postmortem.scope import Subject
+from reports.summary.healthy_headline import has_logs
 
 
 def outages(subject: Subject) -> list[Fact]:
     """Return the outages of the incident; a service that was switched off on purpose has none."""
-    return [fact for fact in subject.of_kind(Kind.DOWN) if fact.how not in ON_PURPOSE]
+    return [fact for fact in subject.of_kind(FactKind.DOWN) if fact.how not in ON_PURPOSE]
 
 
 def impact_statements(subject: Subject) -> Iterator[Statement]:
@@ -26,8 +26,8 @@ def impact_statements(subject: Subject) -> Iterator[Statement]:
     summed = filter(None, (own[:-1] if name in ongoing else own for name, own in by_service.items()))
     for same in grouped(summed, lambda own: _downtime_key(subject, own)).values():
         yield total_downtime(subject.incident, [fact for own in same for fact in own])
-    doubts = {fact.resource: fact for fact in subject.of_kind(Kind.UNSEEN) if fact.resource not in by_service}
-    others = [*subject.of_kind(Kind.NOT_PROMOTED, Kind.RAN_TWICE), *doubts.values()]
+    doubts = {fact.resource: fact for fact in subject.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
+    others = [*subject.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
     yield from told(subject.incident, others, clock_of(subject.incident))
 
 
@@ -38,7 +38,7 @@ def _downtime_key(subject: Subject, own: Sequence[Fact]) -> str:
 
 def running_services(subject: Subject) -> list[Fact]:
     """Return the runs of services that last when the files end."""
-    runs = facts_of(subject.incident, Kind.RAN)
+    runs = facts_of(subject.incident, FactKind.RAN)
     return [run for run in runs if run.lasts and serves(subject.incident, run.resource or "")]
 
 
@@ -46,7 +46,7 @@ def is_uninterrupted(subject: Subject) -> bool:
     """Say whether logs and status together show that the services ran throughout."""
     incident, state, finding = subject.incident, subject.report.state, subject.finding
     is_seen = state.has_status and running_services(subject) and not state.resources_unknown and has_logs(incident)
-    kinds = (*OUTAGES, Kind.FAILED, Kind.SPLIT, Kind.NO_QUORUM)
+    kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
     troubles = during(incident, (subject.onset_us or 0, subject.end_us), *kinds)
     is_disturbed = any(serves(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
     is_faulty = finding and finding.severity == "error" and finding.resource and serves(incident, finding.resource)

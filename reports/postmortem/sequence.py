@@ -2,30 +2,37 @@
 
 from collections.abc import Sequence
 
-from ha_report.incident.changes.change import CHANGED, COMMAND, OF_CONFIGURATION, OF_NODE
-from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.changes.model import CHANGED, COMMAND, OF_CONFIGURATION, OF_NODE
+from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.facts.at_the_end import lasting
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
-from ha_report.incident.facts.model import Fact, Kind
-from ha_report.incident.facts.of_people import change_facts
-from ha_report.incident.finding import Aspect
-from ha_report.incident.phrases import listed
-from ha_report.incident.story.step import Step
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.facts.of_changes_and_jobs import change_facts
+from ha_report.incident.results.finding import Aspect
+from ha_report.incident.story.model import FactStep
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-from reports.postmortem.subject import Subject
+from reports.postmortem.scope import Subject
 
-_INTERNAL = (Kind.DC, Kind.BANNED, Kind.DEVICE_TRIED, Kind.UNSEEN)
-_DECISIONS = (Kind.CHANGED, Kind.STANDBY)
-_OF_WHOLE_CLUSTER = (Kind.ABSENT, Kind.SPLIT, Kind.NO_QUORUM, Kind.STANDBY, Kind.MAINTENANCE, *FENCING_RESULTS)
+_INTERNAL = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
+_DECISIONS = (FactKind.CHANGED, FactKind.STANDBY)
+_OF_WHOLE_CLUSTER = (
+    FactKind.ABSENT,
+    FactKind.SPLIT,
+    FactKind.NO_QUORUM,
+    FactKind.STANDBY,
+    FactKind.MAINTENANCE,
+    *FENCING_RESULTS,
+)
 
 
-def relevant_steps(subject: Subject, story: Sequence[Step]) -> list[Step]:
+def relevant_steps(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the change that led to the incident, its own facts, and what else happened to its services and nodes."""
     own = {fact.id for fact in subject.facts}
-    hidden = (*_INTERNAL, Kind.FENCING_REQUESTED) if subject.of_kind(*FENCING_RESULTS) else _INTERNAL
+    hidden = (*_INTERNAL, FactKind.FENCING_REQUESTED) if subject.of_kind(*FENCING_RESULTS) else _INTERNAL
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
     shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(subject, step)]
     own |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
@@ -38,40 +45,40 @@ def relevant_steps(subject: Subject, story: Sequence[Step]) -> list[Step]:
     return sorted([*_untold_causes(subject, steps), *steps], key=lambda step: step.time_us or 0)
 
 
-def _untold_causes(subject: Subject, steps: Sequence[Step]) -> list[Step]:
+def _untold_causes(subject: Subject, steps: Sequence[FactStep]) -> list[FactStep]:
     """Return a step for each change that belongs to the cause and is in none of `steps`."""
     told = {fact.id for step in steps for fact in step.facts}
     untold = (fact for fact in subject.causing_changes if fact.id not in told)
-    return [Step(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in untold]
+    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in untold]
 
 
-def _with_outcome(subject: Subject, step: Step) -> Step:
+def _with_outcome(subject: Subject, step: FactStep) -> FactStep:
     """Return a clean-up that did not help as the retry that it was, so that nobody takes it for a repair."""
-    cleaned = {fact.resource for fact in step.facts if fact.kind is Kind.CLEANED_UP}
-    failures = subject.of_kind(Kind.FAILED) if cleaned else []
+    cleaned = {fact.resource for fact in step.facts if fact.kind is FactKind.CLEANED_UP}
+    failures = subject.of_kind(FactKind.FAILED) if cleaned else []
     later = (fact for fact in failures if ((fact.end or fact.begin).time_us or 0) > (step.time_us or 0))
     names = sorted({fact.resource for fact in later if fact.resource and fact.resource in cleaned})
     text = Phrase("The cluster was allowed to retry {resources}, which failed again", resources=listed(names))
     return step._replace(statement=step.statement._replace(text=text)) if names else step
 
 
-def _triggers(subject: Subject, story: Sequence[Step]) -> list[Step]:
+def _triggers(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the last change that the explanation names, the request that stopped a service, and what left it no node."""
     named = {(line.file, line.line) for part in subject.parts(Aspect.CHANGED) for line in part.proof}
     onset_us = subject.onset_us or subject.end_us
     changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
     found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
-    is_shutdown = any(absence.how == "request" and absence.lasts for absence in subject.of_kind(Kind.ABSENT))
-    if not is_shutdown and any(outage.how == "request" for outage in subject.of_kind(Kind.DOWN)[:1]):
+    is_shutdown = any(absence.how == "request" and absence.lasts for absence in subject.of_kind(FactKind.ABSENT))
+    if not is_shutdown and any(outage.how == "request" for outage in subject.of_kind(FactKind.DOWN)[:1]):
         requests = (step for step in changes if step.facts[0].how in (*OF_CONFIGURATION, "request"))
         found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
-    if any(outage.lasts for outage in subject.of_kind(Kind.DOWN)):
-        standby_times = {fact.time_us for fact in lasting(subject.incident, Kind.STANDBY)}
+    if any(outage.lasts for outage in subject.of_kind(FactKind.DOWN)):
+        standby_times = {fact.time_us for fact in lasting(subject.incident, FactKind.STANDBY)}
         found += [step for step in changes if step.time_us in standby_times]
     return found
 
 
-def _is_half_joined(subject: Subject, step: Step) -> bool:
+def _is_half_joined(subject: Subject, step: FactStep) -> bool:
     """Say whether a node's cluster failed as it came back: corosync can join while Pacemaker does not start."""
     finding = subject.finding
     if step.kind != "back" or finding is None or finding.time is None or finding.resource or finding.claim.over_us:
@@ -93,8 +100,8 @@ def _repairs(subject: Subject) -> set[str]:
 
 
 def _concerns(subject: Subject, fact: Fact) -> bool:
-    if fact.kind is Kind.CHANGED and fact.how in OF_NODE:
+    if fact.kind is FactKind.CHANGED and fact.how in OF_NODE:
         return False
     if fact.resource:
         return not subject.resources.isdisjoint(primitives_in(subject.incident, fact.resource))
-    return fact.kind is Kind.CHANGED or fact.kind in _OF_WHOLE_CLUSTER
+    return fact.kind is FactKind.CHANGED or fact.kind in _OF_WHOLE_CLUSTER

@@ -3,23 +3,23 @@
 from collections.abc import Sequence
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.incident.facts.all_facts import facts_of, of_node, of_resource
 from ha_report.incident.facts.interruptions import interruptions
-from ha_report.incident.facts.listing import facts_of, of_node, of_resource
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.incident import Incident
 from ha_report.times import microseconds
-from reports.report_data import Bar, Lane
+from reports.content.report_data import Bar, Lane
 
-_KINDS_BY_STATE: dict[str, tuple[Kind, ...]] = {
-    **dict.fromkeys(("down", "unsure", "disabled", "removed"), (Kind.DOWN, Kind.UNSEEN)),
-    **dict.fromkeys(("started", "unpromoted", "part", "apart", "clone"), (Kind.RAN,)),
-    **dict.fromkeys(("promoted", "promoted-twice"), (Kind.PROMOTED,)),
-    **dict.fromkeys(("lost", "fenced", "cut-off", "shutdown", "booted", "offline", "unclean"), (Kind.ABSENT,)),
-    "twice": (Kind.RAN_TWICE,),
-    "online": (Kind.MEMBER,),
-    "standby": (Kind.STANDBY,),
-    "maintenance": (Kind.MAINTENANCE,),
-    "parted": (Kind.SPLIT,),
+_KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
+    **dict.fromkeys(("down", "unsure", "disabled", "removed"), (FactKind.DOWN, FactKind.UNSEEN)),
+    **dict.fromkeys(("started", "unpromoted", "part", "apart", "clone"), (FactKind.RAN,)),
+    **dict.fromkeys(("promoted", "promoted-twice"), (FactKind.PROMOTED,)),
+    **dict.fromkeys(("lost", "fenced", "cut-off", "shutdown", "booted", "offline", "unclean"), (FactKind.ABSENT,)),
+    "twice": (FactKind.RAN_TWICE,),
+    "online": (FactKind.MEMBER,),
+    "standby": (FactKind.STANDBY,),
+    "maintenance": (FactKind.MAINTENANCE,),
+    "parted": (FactKind.SPLIT,),
 }
 
 
@@ -33,7 +33,7 @@ def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
     )
 
 
-def _of_lane(incident: Incident, lane: Lane, kinds: tuple[Kind, ...]) -> list[Fact]:
+def _of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:
     if lane.kind == "partitions":
         return facts_of(incident, *kinds)
     if lane.kind == "node":
@@ -44,7 +44,7 @@ def _of_lane(incident: Incident, lane: Lane, kinds: tuple[Kind, ...]) -> list[Fa
 
 def _drawn_span(fact: Fact) -> tuple[int, int]:
     """Return the widest time of a fact; one without an earliest begin must not reach back to all earlier bars."""
-    if fact.kind is Kind.DOWN and fact.lasts:  # no run is known before one without a begin
+    if fact.kind is FactKind.DOWN and fact.lasts:  # no run is known before one without a begin
         return fact.span
     begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
     return begin_us, (fact.end and fact.end.time_us) or END_OF_TIME
@@ -55,7 +55,7 @@ def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
     near = index.touching(begin_us + 1, end_us - 1) or index.touching(begin_us, end_us)
     own = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
     facts = [fact for fact in own if (fact.time_us or 0) < end_us] or own
-    if bar.state == "down" and all(fact.kind is Kind.UNSEEN for fact in facts):
+    if bar.state == "down" and all(fact.kind is FactKind.UNSEEN for fact in facts):
         facts = own  # only a later status may confirm the outage
     bar = bar._replace(facts=tuple(fact.id for fact in facts))
     return _with_outage(bar, facts) if bar.state == "down" and facts else bar
@@ -63,7 +63,7 @@ def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
 
 def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
     """Return a bar with the outage that its label tells; it has none unless the facts make exactly one."""
-    down = [fact for fact in facts if fact.kind is Kind.DOWN]
+    down = [fact for fact in facts if fact.kind is FactKind.DOWN]
     if not down:
         return bar._replace(state="unsure")
     if len(down) == 1:

@@ -9,23 +9,23 @@ from datetime import datetime, timedelta
 from itertools import chain, islice, product
 from string import ascii_uppercase
 
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import events_at
 from ha_report.incident.facts.of_cluster import reunion_us
 from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import placement
+from ha_report.incident.history.run_intervals import placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.phrases import listed
 from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
+from ha_report.incident.wording.phrases import listed
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
-from reports.event_rows import table_of
-from reports.formatting import message_text
-from reports.report_data import Bar, Lane, Mark, Timeline
-from reports.timeline.affected import fold_quiet, with_members
+from reports.content.event_importance import table_of
+from reports.content.report_data import Bar, Lane, Mark, Timeline
+from reports.text.formatting import message_text
+from reports.timeline.affected_lanes import fold_quiet, with_members
 from reports.timeline.bar_facts import with_facts
 from reports.timeline.density import density_of
 from reports.timeline.marks import (

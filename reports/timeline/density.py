@@ -11,10 +11,10 @@ from itertools import accumulate, compress, count
 from operator import add, sub
 
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, InputFile
+from ha_report.incident.model.core import Event, InputFile
 from ha_report.interpolation import before_each, between
 from ha_report.times import microseconds
-from reports.report_data import Density
+from reports.content.report_data import Density
 
 BINS = (180, 1_080, 6_480)  # each a multiple of the one before
 FEW_LOGS = 32  # with more logs, lines are counted at every 72nd border only, and interpolated between them

@@ -6,13 +6,13 @@ from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
 from ha_report.times import EPOCH
 from ha_report.translation import Phrase
-from reports.control_characters import one_line
-from reports.formatting import clock_text
-from reports.report_data import Bar, Density, Lane, Mark, Timeline
-from reports.timeline.affected import number_of_resources, with_members
+from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
+from reports.text.control_characters import one_line
+from reports.text.formatting import clock_text
+from reports.timeline.affected_lanes import number_of_resources, with_members
 from reports.timeline.marks import GRAVITY
 
 EDGE = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same

@@ -10,20 +10,20 @@ from datetime import datetime, timedelta
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_at, events_of, file_rank
+from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.effects import is_recovery
-from ha_report.incident.facts.listing import facts_of
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.stays import Stay, placement
+from ha_report.incident.history.run_intervals import Stay, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
 from ha_report.incident.tolerances import PLAN_REPEATED
 from ha_report.incident.wording.statements import Statement, began, ended
 from ha_report.times import instant, microseconds, utc
-from reports.formatting import operation_text, result_text
-from reports.report_data import Mark
+from reports.content.report_data import Mark
+from reports.text.formatting import operation_text, result_text
 
 Rows = Mapping[Source, Event]  # the events by their lines
 
@@ -32,7 +32,7 @@ MOST_TRANSITIONS = 3_000  # that get a mark each; of more, those near each other
 MOST_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
 _KINDS = {
-    Kind.ABSENT: "lost", Kind.FENCED: "fenced", Kind.FENCING_CONFIRMED: "fenced", Kind.FENCING_FAILED: "not-fenced",
+    FactKind.ABSENT: "lost", FactKind.FENCED: "fenced", FactKind.FENCING_CONFIRMED: "fenced", FactKind.FENCING_FAILED: "not-fenced",
 }  # fmt: skip
 _NO_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
 
@@ -101,7 +101,7 @@ def _exact_time(time: datetime, sources: Iterable[Source], rows: Rows) -> dateti
 def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for fact, evidence in _with_lines(incident, Kind.CLEANED_UP):
+    for fact, evidence in _with_lines(incident, FactKind.CLEANED_UP):
         marks[fact.resource or ""].append(_of_fact(incident, fact, "cleaned", evidence))
     return marks
 
@@ -112,7 +112,7 @@ def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     for fact, evidence in _with_lines(incident, *_KINDS):
         if fact.node and fact.how not in _NO_LOSS:
             marks[fact.node].append(_of_fact(incident, fact, _KINDS[fact.kind], evidence))
-    for fact, evidence in _with_lines(incident, Kind.NO_QUORUM):
+    for fact, evidence in _with_lines(incident, FactKind.NO_QUORUM):
         for node in fact.others:
             marks[node] += _quorum_marks(incident, fact, evidence)
     return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items()}
@@ -124,7 +124,7 @@ def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 
-def _with_lines(incident: Incident, *kinds: Kind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
+def _with_lines(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
     """Yield the facts of some kinds that have a time, each with its lines."""
     facts = [fact for fact in facts_of(incident, *kinds) if fact.time_us is not None]
     rows = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}

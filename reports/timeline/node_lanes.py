@@ -9,10 +9,10 @@ from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.tolerances import LOSS_REPORTED
 from ha_report.times import instant
-from reports.report_data import Bar
+from reports.content.report_data import Bar
 
 Lines = Mapping[Source | None, Evidence]
 

@@ -12,14 +12,14 @@ from itertools import accumulate
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from ha_report.incident.configuration_lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
+from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import Stay, doubles, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import Stay, doubles, doubtful_periods, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from ha_report.times import instant
-from reports.report_data import Bar, Lane, Mark
+from reports.content.report_data import Bar, Lane, Mark
 from reports.timeline.node_lanes import Lines
 
 Stays = Mapping[str, Sequence[Stay]]  # by resource

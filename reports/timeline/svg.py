@@ -13,13 +13,13 @@ from typing import NamedTuple
 
 from markupsafe import Markup, escape
 
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
 from ha_report.incident.tolerances import STANDBY_STOPS
 from ha_report.incident.wording.times import for_how_long, since
 from ha_report.times import instant
-from reports.formatting import clock_text
-from reports.report_data import Bar, Lane, Mark
-from reports.timeline.affected import with_members
+from reports.content.report_data import Bar, Lane, Mark
+from reports.text.formatting import clock_text
+from reports.timeline.affected_lanes import with_members
 from reports.timeline.layout import (
     TOP,
     WITH_NODE_LETTER,

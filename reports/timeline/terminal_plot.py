@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from reports.control_characters import one_line
-from reports.language import ENGLISH, Language
-from reports.report_data import Lane, Timeline
+from reports.content.report_data import Lane, Timeline
+from reports.text.control_characters import one_line
+from reports.text.language import ENGLISH, Language
 
 COLUMNS, NAMES = 60, 16  # on a terminal of 80 columns
 MOST_NODES, MOST_RESOURCES = 8, 10  # lines
@@ -67,7 +67,7 @@ FAILURES = frozenset("×!lfq2_x?")
 FAILURE_SIGNS = "[×!lfq2_x?]+"
 
 
-class Row(NamedTuple):
+class PlotRow(NamedTuple):
     """A lane of the timeline as text."""
 
     name: str
@@ -75,7 +75,7 @@ class Row(NamedTuple):
     has_failure: bool
 
 
-def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, columns: int = COLUMNS) -> list[Row]:
+def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, columns: int = COLUMNS) -> list[PlotRow]:
     """Return the lines of the timeline, in ASCII where `encoding` lacks the blocks."""
     lines = [
         *_failures_first([_row(lane, timeline, columns) for lane in _nodes(timeline)], MOST_NODES),
@@ -112,7 +112,7 @@ def _resources(timeline: Timeline) -> list[Lane]:
     return [*timeline.resources, *(lane for lane in timeline.quiet if lane.kind != "node")]
 
 
-def _failures_first(lines: list[Row], most: int) -> list[Row]:
+def _failures_first(lines: list[PlotRow], most: int) -> list[PlotRow]:
     """Return at most `most` lines in their order; those with a failure are kept first."""
     if len(lines) <= most:
         return lines
@@ -120,7 +120,7 @@ def _failures_first(lines: list[Row], most: int) -> list[Row]:
     return [lines[number] for number in kept]
 
 
-def _row(lane: Lane, timeline: Timeline, columns: int) -> Row:
+def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     cells = [" "] * columns
     rank = [-1] * columns
     order = [*STATES]
@@ -138,7 +138,7 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> Row:
     text = "".join(cells)
     letter = timeline.letters.get(lane.name) if lane.kind == "node" else None
     name = one_line(lane.name)
-    return Row(f"{letter} {name}" if letter else name, text, bool(FAILURES & set(text)))
+    return PlotRow(f"{letter} {name}" if letter else name, text, bool(FAILURES & set(text)))
 
 
 def _letter(node: str | None, letters: Mapping[str, str]) -> str:
@@ -155,7 +155,7 @@ def _column(time: datetime, timeline: Timeline, columns: int, *, last: bool = Fa
     return min(max(int(part * columns), 0), columns - 1)
 
 
-def _density(timeline: Timeline, say: Language, columns: int) -> Row:
+def _density(timeline: Timeline, say: Language, columns: int) -> PlotRow:
     """Return the number of log lines over time as a line of the plot."""
     coarse = next((density for density in timeline.density if density.bins >= 3 * columns), timeline.density[-1])
     sums = [0] * columns
@@ -163,10 +163,10 @@ def _density(timeline: Timeline, say: Language, columns: int) -> Row:
         sums[number * columns // coarse.bins] += count
     most = max(sums)
     cells = "".join(BLOCKS[-(-count * (len(BLOCKS) - 1) // most)] if most else " " for count in sums)
-    return Row(say("log lines"), cells, has_failure=False)
+    return PlotRow(say("log lines"), cells, has_failure=False)
 
 
-def legend(lines: Sequence[Row], timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH) -> str:
+def legend(lines: Sequence[PlotRow], timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH) -> str:
     """Return the meaning of the signs in the lines."""
     shown = set("".join(row.cells for row in lines[:-1]))
     signs = {sign if can(encoding) else sign.translate(PLAIN): word for sign, word in MEANING.items()}

@@ -13,7 +13,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report import demo
-from ha_report.assistant.open_bundle import Reading, open_bundle
+from ha_report.assistant.open_bundle import BundleOptions, open_bundle
 from ha_report.commands.main import main
 from ha_report.commands.mcp import PACKAGES
 from ha_report.incident.incident import ALL_TIMES
@@ -63,9 +63,9 @@ def test_a_signal_ends_the_server_and_removes_its_copies(tmp_path):
 
 
 def test_a_search_that_takes_too_long_says_where_it_stopped(monkeypatch):
-    search = pytest.importorskip("ha_report.assistant.search")
+    search = pytest.importorskip("ha_report.assistant.search_tool")
     monkeypatch.setattr(search, "MOST_S", -1)
-    with open_bundle([str(NIC / "node02")], Reading()) as bundle:
+    with open_bundle([str(NIC / "node02")], BundleOptions()) as bundle:
         answer = search.search(bundle, "findif", "", "syslog", ALL_TIMES, 0, 0)
     assert answer.startswith("At least 0 matching lines")
     assert "in syslog at line 1. Give a simpler pattern" in answer

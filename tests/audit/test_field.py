@@ -8,13 +8,13 @@ from click.testing import CliRunner
 
 from ha_report.audit.audit import audit_of
 from ha_report.commands.main import main
-from ha_report.incident.check_result import Level
+from ha_report.incident.results.check_result import CheckLevel
 from ha_report.reading import read_incident
 
 
 def will_fail(folder):
     with read_incident([str(folder / "in")], None, lambda _line: None) as (incident, _):
-        return [str(problem.sentence) for problem in audit_of(incident).of_level(Level.WILL_FAIL)]
+        return [str(problem.sentence) for problem in audit_of(incident).of_level(CheckLevel.WILL_FAIL)]
 
 
 CONTROLS = {

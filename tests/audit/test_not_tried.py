@@ -6,12 +6,12 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.audit.audit import audit_of
-from ha_report.audit.last_proof import last_proof_of_device
-from ha_report.audit.trials import questions_of
+from ha_report.audit.fence_trial_plan import questions_of
+from ha_report.audit.last_success import last_proof_of_device
 from ha_report.commands.main import main
-from ha_report.incident.audit_result import Answer, Holds, Trial
+from ha_report.incident.results.audit import FenceTrialResult, Holds, Trial
 from ha_report.reading import read_incident
-from reports.audit import page, words
+from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
 
 LISTED = cib(devices=device(pcmk_host_map="node01:1;node02:2", pcmk_delay_max="5"))
@@ -36,8 +36,8 @@ def ticks(audit):
 
 
 def test_only_what_was_checked_gets_a_tick(tmp_path):
-    untried, tried = audit_after(tmp_path / "a"), audit_after(tmp_path / "b", Answer.ON)
-    assert words.untried(untried).startswith("Not tried: the fence devices")
+    untried, tried = audit_after(tmp_path / "a"), audit_after(tmp_path / "b", FenceTrialResult.ON)
+    assert sentences.untried(untried).startswith("Not tried: the fence devices")
     assert set(ticks(untried)) == {"1 of 2 votes remain, and quorum needs 1."}
     assert set(ticks(tried)) - set(ticks(untried)) == {
         "st has just reported the power state of node01. Nothing was switched."
@@ -47,8 +47,8 @@ def test_only_what_was_checked_gets_a_tick(tmp_path):
 @pytest.mark.parametrize(
     ("answer", "level", "said"),
     [
-        (Answer.FAILED, "will fail", 'st failed: "Login denied"'),
-        (Answer.OFF, "at risk", "node01 is off, although it is running"),
+        (FenceTrialResult.FAILED, "will fail", 'st failed: "Login denied"'),
+        (FenceTrialResult.OFF, "at risk", "node01 is off, although it is running"),
     ],
 )
 def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
@@ -57,9 +57,9 @@ def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
 
 
 def test_a_device_that_was_not_asked_stays_untried(tmp_path):
-    audit = audit_after(tmp_path, Answer.NOT_ASKED, "its agent is unknown")
+    audit = audit_after(tmp_path, FenceTrialResult.NOT_ASKED, "its agent is unknown")
     assert (audit.problems, audit.scenarios[0].fencing.is_tried) == ((), False)
-    assert words.untried(audit).startswith("Not tried: st,")
+    assert sentences.untried(audit).startswith("Not tried: st,")
 
 
 def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):

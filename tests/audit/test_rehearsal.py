@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.audit import parts, rehearsal
-from ha_report.incident.audit_result import Holds
+from ha_report.audit import rehearsal, resource_components
+from ha_report.incident.results.audit import Holds
 from tests.audit.clusters import (
     APP,
     APP_RUNS,
@@ -274,7 +274,7 @@ def test_the_shortcuts_for_large_clusters_change_no_ending(many_groups, tmp_path
         ]
 
     whole = rehearsed(tmp_path, many_groups)
-    monkeypatch.setattr(parts, "_SMALL", 0)
+    monkeypatch.setattr(resource_components, "_SMALL", 0)
     in_parts = rehearsed(tmp_path, many_groups)
     assert endings(in_parts) == endings(whole)
     assert told(in_parts) == told(whole) != []

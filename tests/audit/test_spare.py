@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.incident.audit_result import Start
+from ha_report.incident.results.audit import Start
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
 from tests.rules.two_nodes import mounts
 

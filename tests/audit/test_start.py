@@ -7,9 +7,17 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.audit_result import Start
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Account, Agent, HostEntry, PathStatus, Setting, SystemFacts, UnitFile
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import (
+    Account,
+    Agent,
+    HostEntry,
+    PathStatus,
+    SystemFacts,
+    SystemSetting,
+    UnitFile,
+)
+from ha_report.incident.results.audit import Start
 from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
 
 LINE = Source("node01/cib.xml", 1)
@@ -71,7 +79,7 @@ WORKING = SystemFacts(
     paths=(PROGRAM, CONFIG, PID, CACHE),
     accounts=(Account("shop", True, LINE, 900),),
     hosts=(HostEntry("192.0.2.9", ("db.example",), LINE),),
-    packages=(Setting("shop", "1", LINE),),
+    packages=(SystemSetting("shop", "1", LINE),),
     agents=(Agent("ocf:heartbeat:shop", True, LINE),),
 )
 SPARES = {
@@ -85,7 +93,7 @@ SPARES = {
     "readable by its owner": ({"paths": (file(CONFIG.path, 0o600, "shop"),)}, None),
     "no account": ({"accounts": (Account("shop", False, LINE),)}, "will fail.*node01 has the account shop; node02"),
     "no host name": ({"hosts": (HostEntry("::1", ("localhost",), LINE),)}, "at risk.*db.example is in /etc/hosts on node01"),
-    "no package": ({"packages": (Setting("tar", "1", LINE),)}, "at risk.*node01 has the package shop; node02"),
+    "no package": ({"packages": (SystemSetting("tar", "1", LINE),)}, "at risk.*node01 has the package shop; node02"),
 }  # fmt: skip
 
 

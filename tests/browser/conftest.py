@@ -6,11 +6,11 @@ from selenium.webdriver.support.ui import WebDriverWait
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
+from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
-from reports.build_report import build_report
-from reports.language import LANGUAGES
+from reports.content.build_report import build_report
+from reports.text.language import LANGUAGES
 from reports.write_report import contents_of, write_report
 from tests.browser import driver
 from tests.browser.timelines import MADE

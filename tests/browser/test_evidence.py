@@ -4,7 +4,7 @@ import pytest
 from selenium.webdriver.common.by import By
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
+from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_incident
 from tests.browser.conftest import found, lines, opened, page_of, screen, seen
 

@@ -9,7 +9,7 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.phrases import clock
+from ha_report.incident.wording.phrases import clock
 from ha_report.translation import Phrase
 from tests.browser.conftest import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled

@@ -10,7 +10,7 @@ import pytest
 from ha_report.diagnosis.checks import measurements
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, faults_of, results_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.check_result import CheckOutcome, Level
+from ha_report.incident.results.check_result import CheckLevel, CheckOutcome
 from ha_report.knowledge.checks import check_texts
 from tests.checks import cases_of_cluster as cluster
 from tests.checks import cases_of_services as services
@@ -39,7 +39,7 @@ def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path
     with incident_with(tmp_path / "fault", *case.changes) as (incident, _):
         assert {fault.kind for fault in faults_of(incident, SUBJECT_OF[check], check)} == {kind}
         result = next(results_of(incident, SUBJECT_OF[check], check))
-    assert (result.outcome, result.level) == (CheckOutcome.FAILED, Level(case.level))
+    assert (result.outcome, result.level) == (CheckOutcome.FAILED, CheckLevel(case.level))
     assert case.said in result.sentence
     assert result.proof
     assert result.fix
@@ -164,4 +164,4 @@ def test_the_page_of_checks_is_up_to_date():
 @pytest.mark.long
 def test_a_healthy_cluster_from_the_field_will_fail_only_if_its_one_spare_node_is_away(case, said, field):
     with incident_of(field / case / "in") as incident:
-        assert [result.sentence for result in checks_of(incident) if result.level == Level.WILL_FAIL] == said
+        assert [result.sentence for result in checks_of(incident) if result.level == CheckLevel.WILL_FAIL] == said

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from collectors.node import ssh, stream
 from collectors.node.receive import Pieces
@@ -215,7 +215,7 @@ def unpacked(tmp_path):
     def run(data, limits=None):
         archive = tmp_path / "archive"
         archive.write_bytes(data)
-        done = unpack(archive, tmp_path / "into", limits or Limits())
+        done = unpack(archive, tmp_path / "into", limits or UnpackLimits())
         assert {path.name for path in tmp_path.iterdir()} == {"archive", "into"}
         return done
 

@@ -8,7 +8,7 @@ import hypothesis
 import hypothesis.strategies as st
 import pytest
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from tests.archives import link, member, tar_of
 from tests.collectors.conftest import LOG, files_below, sparse
@@ -119,7 +119,7 @@ def test_no_crafted_archive_crashes_or_writes_outside(changes, cut):
     with tempfile.TemporaryDirectory() as folder:
         archive = Path(folder, "archive")
         archive.write_bytes(with_checksums(data)[: len(GRAIN) - cut % 2048])
-        unpack(archive, Path(folder, "into"), Limits(total_bytes=1 << 24))
+        unpack(archive, Path(folder, "into"), UnpackLimits(total_bytes=1 << 24))
         assert {path.name for path in Path(folder).iterdir()} == {"archive", "into"}
         for path in Path(folder, "into").rglob("*"):
             assert path.resolve().is_relative_to(Path(folder, "into").resolve())

@@ -6,7 +6,7 @@ import tarfile
 
 import pytest
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from tests.archives import member, tar_of
 from tests.collectors.conftest import LOG, sparse
 
@@ -14,19 +14,21 @@ from tests.collectors.conftest import LOG, sparse
 def test_a_bomb_is_stopped_at_the_ratio(unpacked, tmp_path):
     packed = bz2.compress(tar_of(member("zeros", bytes(32 << 20))))
     assert len(packed) < 1000
-    done = unpacked(packed, Limits(ratio_from_bytes=4 << 20))
+    done = unpacked(packed, UnpackLimits(ratio_from_bytes=4 << 20))
     assert "1000 times its size" in done.damage
     assert (tmp_path / "into/zeros").stat().st_size <= 4 << 20
 
 
 def test_a_bomb_is_stopped_at_the_total(unpacked):
-    done = unpacked(tar_of(member("a", LOG), member("b", LOG), member("c", LOG)), Limits(total_bytes=2 * len(LOG)))
+    done = unpacked(
+        tar_of(member("a", LOG), member("b", LOG), member("c", LOG)), UnpackLimits(total_bytes=2 * len(LOG))
+    )
     assert "more than" in done.damage
     assert done.members[0] == "a"
 
 
 def test_a_bomb_of_empty_files_is_stopped_at_their_number(unpacked):
-    done = unpacked(tar_of(*(member(f"f{n}") for n in range(50))), Limits(members=20))
+    done = unpacked(tar_of(*(member(f"f{n}") for n in range(50))), UnpackLimits(members=20))
     assert "more than 20 members" in done.damage
     assert len(done.members) == 20
 
@@ -40,7 +42,7 @@ def test_a_sparse_bomb_is_refused_and_the_rest_is_kept(unpacked):
 
 def test_sparse_files_count_with_their_holes(unpacked):
     data = tar_of(*(sparse(f"s{n}", 40_000) for n in range(4)), tar_format=tarfile.PAX_FORMAT)
-    done = unpacked(data, Limits(total_bytes=100_000))
+    done = unpacked(data, UnpackLimits(total_bytes=100_000))
     assert done.members == ["s0", "s1"]
     assert [refusal.name for refusal in done.refused] == ["s2", "s3"]
 

@@ -7,8 +7,8 @@ from contextlib import closing
 
 import pytest
 
-from collectors.archives.limits import Limits
-from collectors.archives.source import HEADER_BYTES, Source, Stop
+from collectors.archives.limits import UnpackLimits
+from collectors.archives.tar_source import HEADER_BYTES, Stop, TarSource
 from collectors.archives.unpack import unpack
 from ha_report.errors import UserError
 from tests.archives import link, member, tar_of
@@ -16,7 +16,7 @@ from tests.collectors.conftest import files_below
 
 
 def test_a_member_may_lie_as_deep_as_the_limit_and_no_deeper(unpacked, tmp_path):
-    done = unpacked(tar_of(member("a/b/log"), member("a/b/c/log")), Limits(depth=3))
+    done = unpacked(tar_of(member("a/b/log"), member("a/b/c/log")), UnpackLimits(depth=3))
     assert files_below(tmp_path / "into") == ["a/b/log"]
     assert [(refusal.name, refusal.why) for refusal in done.refused] == [
         ("a/b/c/log", "it is nested deeper than 3 folders")
@@ -29,7 +29,7 @@ def test_a_zip_archive_may_have_as_many_members_as_the_limit_and_no_more(unpacke
     with zipfile.ZipFile(data, "w") as archive:
         for name in names:
             archive.writestr(zipfile.ZipInfo(name), "x")
-    done = unpacked(data.getvalue(), Limits(members=2))
+    done = unpacked(data.getvalue(), UnpackLimits(members=2))
     assert files_below(tmp_path / "into") == (["a", "b"] if is_whole else [])
     assert (done.damage is None) == is_whole
 
@@ -37,19 +37,19 @@ def test_a_zip_archive_may_have_as_many_members_as_the_limit_and_no_more(unpacke
 @pytest.mark.parametrize(
     ("limits", "why"),
     [
-        (Limits(total_bytes=1000), "more than 1000 bytes"),
-        (Limits(ratio=2, ratio_from_bytes=1000), "more than 2 times its size"),
+        (UnpackLimits(total_bytes=1000), "more than 1000 bytes"),
+        (UnpackLimits(ratio=2, ratio_from_bytes=1000), "more than 2 times its size"),
     ],
 )
 def test_an_archive_may_unpack_to_its_limit_and_not_to_a_byte_more(limits, why):
-    with closing(Source(io.BytesIO(gzip.compress(bytes(2000))), limits)) as source:
+    with closing(TarSource(io.BytesIO(gzip.compress(bytes(2000))), limits)) as source:
         assert source.read(1000) == bytes(1000)
         with pytest.raises(Stop, match=why):
             source.read(1)
 
 
 def test_a_header_may_reach_its_limit_and_not_pass_it():
-    source = Source(io.BytesIO(bytes(HEADER_BYTES + 1)), Limits())
+    source = TarSource(io.BytesIO(bytes(HEADER_BYTES + 1)), UnpackLimits())
     assert len(source.read(HEADER_BYTES)) == HEADER_BYTES
     with pytest.raises(Stop, match="a header is longer"):
         source.read(1)

@@ -9,7 +9,7 @@ import pytest
 from collectors.archives import destination
 from collectors.archives.pack import pack, pack_folder
 from ha_report.errors import DestinationInTheWay
-from ha_report.files.bundle import Manifest, NodeRecord
+from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.files.compression import compression_of
 from tests.archives import member, tar_of
 from tests.collectors.conftest import files_below

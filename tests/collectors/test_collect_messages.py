@@ -4,21 +4,23 @@ from datetime import datetime, timezone
 
 import pytest
 
-from collectors.collect import Progress
+from collectors.collect import NodeProgress
 from collectors.description import description
 from collectors.node import ssh
 from ha_report.commands.collect import collect
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import Board
 from ha_report.commands.collect_result import finish
-from ha_report.files.bundle import ItemRecord, Manifest, NodeRecord
+from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 STEPS = [
-    Progress("node01", "", 0, 0.0),
-    Progress("node01", "cib.xml", 99_000, 0.5),
-    Progress("node01", "", 100_000, 1.0, NodeRecord("node01", "complete", items=[ItemRecord("cib.xml", "ok", 0, 9)])),
-    Progress("node02", "", 0, 6.0, NodeRecord("node02", problem="it does not answer")),
+    NodeProgress("node01", "", 0, 0.0),
+    NodeProgress("node01", "cib.xml", 99_000, 0.5),
+    NodeProgress(
+        "node01", "", 100_000, 1.0, NodeRecord("node01", "complete", items=[ItemRecord("cib.xml", "ok", 0, 9)])
+    ),
+    NodeProgress("node02", "", 0, 6.0, NodeRecord("node02", problem="it does not answer")),
 ]
 LINES = [
     "node01: connecting, 0 kB, 0.0 s",
@@ -53,7 +55,7 @@ def test_progress_is_a_line_at_the_begin_and_end_and_verbose_one_for_each_item(c
 def test_a_long_wait_is_told_now_and_then(capsys):
     board = Board(["node01"], terminal=False, quiet=False, verbose=0)
     for seconds in range(3, 30):
-        board.tell(Progress("node01", "", 0, seconds, waits_for="the login"))
+        board.tell(NodeProgress("node01", "", 0, seconds, waits_for="the login"))
     assert capsys.readouterr().err.splitlines() == [f"node01: waiting for the login, 0 kB, {at}.0 s" for at in (3, 18)]
 
 

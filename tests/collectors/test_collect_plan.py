@@ -10,13 +10,13 @@ from collectors import retry_merge
 from collectors.collect import this_node
 from collectors.description import description
 from collectors.node import collected_items
-from collectors.node.program import Window, program
+from collectors.node.program import CollectionScope, program
 from collectors.node.ssh import Access
 from ha_report.commands.collect import UNMASKED, collect
 from ha_report.commands.collect_job import fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.errors import DestinationInTheWay
-from ha_report.files.bundle import ItemRecord, Manifest, NodeRecord
+from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from tests.collectors.conftest import files_below
 
 NOW = datetime(2020, 11, 23, tzinfo=timezone.utc)
@@ -63,7 +63,7 @@ def test_the_nodes_and_the_description_are_told_which_configurations_to_gather(a
 
 
 def test_a_program_sends_the_most_valuable_first():
-    steps = flow(program(Window(0, 0, 0)))
+    steps = flow(program(CollectionScope(0, 0, 0)))
     assert steps[:3] == ["phase status", "journal", "logs"]
     assert steps[3:7] == ["phase cluster", "phase node", "phase needs", "phase files"]
     assert steps[-4].startswith("{ folder pengine ")
@@ -82,11 +82,11 @@ def test_a_program_sends_the_most_valuable_first():
     ],
 )
 def test_a_program_runs_only_what_is_asked_for(only, quick, steps):
-    assert flow(program(Window(0, 0, 0, quick=quick), only)) == ["patient=yes", *steps]
+    assert flow(program(CollectionScope(0, 0, 0, quick=quick), only)) == ["patient=yes", *steps]
 
 
 def test_the_journal_is_a_function_and_no_ordinary_item():
-    text = program(Window(0, 0, 0), {"journal.log"})
+    text = program(CollectionScope(0, 0, 0), {"journal.log"})
     assert "\njournal_entries() {\n" in text
     assert "items_journal()" not in text
 

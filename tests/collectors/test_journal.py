@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from collectors.node.program import Window, program
+from collectors.node.program import CollectionScope, program
 from tests.collectors.conftest import ALL_SHELLS, statuses
 
 BEGIN = 1_766_000_000
@@ -42,7 +42,7 @@ def journal(tmp_path, run):
             JOURNALCTL.replace("VERSION", str(version)).replace("HANGS_AFTER", str(hangs_after))
         )
         (tmp_path / "bin/journalctl").chmod(0o755)
-        window = Window(BEGIN, BEGIN + seconds - 1, int(time.time()), cap_bytes=cap_bytes)
+        window = CollectionScope(BEGIN, BEGIN + seconds - 1, int(time.time()), cap_bytes=cap_bytes)
         # No file may be longer than 4 MB, in blocks of 512 bytes.
         node = ["sh", "-c", f'ulimit -f 8192; PATH={tmp_path}/bin:$PATH; exec "$@"', "sh", *shell]
         came, _ = run(node, program(window, only={"journal.log"}).replace("bounded 60", "bounded 4"))

@@ -11,11 +11,11 @@ import pytest
 
 from collectors.node import shared_paths
 from collectors.node.collected_items import ITEMS
-from collectors.node.program import Window, assembled, for_paths
+from collectors.node.program import CollectionScope, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
 from ha_report.incident.lines.named_things import _PATH
 from parsers.documents import read_document
-from parsers.readers import system_format
+from parsers.readers_by_format import system_format
 from tests.collectors.conftest import ALL_SHELLS
 
 KEY = "0f" * 32
@@ -44,7 +44,7 @@ class Node:
 
     def run(self, code, shell=("dash",), key=KEY, path=None, real=()):
         now = int(time.time())
-        script = assembled(Window(now - 3600, now + 60, now), {}, [], key)
+        script = assembled(CollectionScope(now - 3600, now + 60, now), {}, [], key)
         for folder in {"/var/log", "/usr/lib/ocf/resource.d", "/etc/$usual_name", "/run/systemd"}.difference(real):
             script = script.replace(folder, f"{self.root}{folder}")
         start = f"work={self.root}/work; choose_switcher; local_zone {now}"
@@ -332,7 +332,7 @@ def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, ru
     asked = shared_paths.lacking({node: shared_paths.paths_in([text.encode()]) for node, text in lists.items()})
     assert asked == {"b": [odd]}
     now = int(time.time())
-    came, _ = run(["dash"], for_paths(Window(now, now, now), asked["b"], KEY))
+    came, _ = run(["dash"], for_paths(CollectionScope(now, now, now), asked["b"], KEY))
     assert came["out", "paths.txt"].startswith(f"missing\t{odd}\n".encode())
     assert not (tmp_path / "ran").exists()
 

@@ -10,7 +10,7 @@ import pytest
 
 from collectors.node import collected_items, ssh
 from collectors.node.item import Item
-from collectors.node.program import Window, assembled, program
+from collectors.node.program import CollectionScope, assembled, program
 from tests.collectors.conftest import ALL_SHELLS, left_of, nothing_is_left, start, statuses
 
 NOW = int(time.time())
@@ -18,7 +18,7 @@ NOW = int(time.time())
 
 def window_of(begin, end, **more):
     """Return a window that is asked for now: node.sh takes an old question for a wrong clock."""
-    return Window(begin, end, int(time.time()), **more)
+    return CollectionScope(begin, end, int(time.time()), **more)
 
 
 def taking(*rows, window=None):
@@ -131,7 +131,7 @@ def test_all_items_run_on_a_machine_that_is_no_node(shell, run):
 @pytest.mark.shellcheck
 def test_shellcheck_finds_nothing_in_the_whole_program(tmp_path):
     path = tmp_path / "program.sh"
-    path.write_text(program(Window(0, 1, 0, wait_s=60)))
+    path.write_text(program(CollectionScope(0, 1, 0, wait_s=60)))
     # SC2317, unreachable: functions that are called by name.
     done = subprocess.run(
         ["shellcheck", "-S", "warning", "-e", "SC2317", path], check=False, capture_output=True, text=True

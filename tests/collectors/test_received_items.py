@@ -6,7 +6,7 @@ from contextlib import closing
 import pytest
 
 from collectors.collect import Gathering
-from collectors.node.program import Window
+from collectors.node.program import CollectionScope
 from collectors.node.receive import LOST, harmless
 from collectors.node.ssh import Access
 from collectors.node.stream import Arrival
@@ -20,7 +20,9 @@ def receive(tmp_path):
     """Return a function that takes (kind, name, text) as from a session that ended well, and gives the node's record."""
 
     def take(*sent, only=(), node="node02", quick=False, settled=True, problem=None):
-        gathering = Gathering(Window(0, 0, 0, quick=quick), Access(), Redactor(), lambda _: None, here="node01")
+        gathering = Gathering(
+            CollectionScope(0, 0, 0, quick=quick), Access(), Redactor(), lambda _: None, here="node01"
+        )
         with closing(BlockStore(tmp_path)) as store:
             receiver = gathering.new_receiver(node, tmp_path / node, store)
             receiver.record.state, receiver.record.problem = "complete", problem

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from collectors.node.program import Window, assembled
+from collectors.node.program import CollectionScope, assembled
 from tests.collectors.conftest import ALL_SHELLS
 from tests.collectors.test_needs import NOBODY, Node, ago, needs_root
 
@@ -24,7 +24,7 @@ class OpenNode(Node):
     def sh(self, code, shell=("dash",), path=None, service_config="failed"):
         (self.root / "work/configurations").unlink(missing_ok=True)  # a collection reads them once
         now = int(time.time())
-        script = assembled(Window(now - 3600, now + 60, now, service_config=service_config), {}, [])
+        script = assembled(CollectionScope(now - 3600, now + 60, now, service_config=service_config), {}, [])
         for folder in MOVED:
             script = script.replace(folder, f"{self.root}{folder}")
         start = f"work={self.root}/work; choose_switcher; local_zone {now}; PATH={path or '$PATH'}"

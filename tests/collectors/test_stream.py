@@ -8,7 +8,7 @@ import time
 import pytest
 
 from collectors.node import stream
-from collectors.node.stream import Limits
+from collectors.node.stream import StreamLimits
 from tests.archives import link, member, tar_of
 
 FIRST_LINE = b"ha-report-stream 1 none 1795399295.25 node01 0\n"
@@ -53,16 +53,16 @@ def test_links_and_unknown_kinds_are_passed_over(wire):
 
 def test_as_many_files_as_the_limit_says_are_taken_and_no_more(wire):
     sent = FIRST_LINE + tar_of(HOSTS, member("out/time.txt"))
-    assert list(files_on(wire(sent, Limits(members=2)))) == ["hosts", "time.txt"]
+    assert list(files_on(wire(sent, StreamLimits(members=2)))) == ["hosts", "time.txt"]
     with pytest.raises(stream.TooMuch, match="more than 1 files"):
-        files_on(wire(sent, Limits(members=1)))
+        files_on(wire(sent, StreamLimits(members=1)))
 
 
 def test_as_many_bytes_as_the_limit_says_are_taken_and_no_more(wire):
     sent = tar_of(HOSTS)
-    assert list(files_on(wire(FIRST_LINE + sent, Limits(plain_bytes=len(sent))))) == ["hosts"]
+    assert list(files_on(wire(FIRST_LINE + sent, StreamLimits(plain_bytes=len(sent))))) == ["hosts"]
     with pytest.raises(stream.TooMuch, match="--node-limit"):
-        files_on(wire(FIRST_LINE + sent, Limits(plain_bytes=len(sent) - 1)))
+        files_on(wire(FIRST_LINE + sent, StreamLimits(plain_bytes=len(sent) - 1)))
 
 
 def test_a_header_may_reach_its_limit_and_not_pass_it(wire):
@@ -117,8 +117,8 @@ def test_a_login_that_prints_too_much_is_given_up(wire):
 
 def test_a_node_that_still_trickles_after_its_time_is_given_up(wire):
     with pytest.raises(stream.Stalled):
-        wire(FIRST_LINE, Limits(grace_s=-1)).read(60)
+        wire(FIRST_LINE, StreamLimits(grace_s=-1)).read(60)
 
 
 def test_without_a_lowest_speed_no_node_is_too_slow(wire):
-    assert wire(FIRST_LINE, Limits(grace_s=-1, slowest_bytes_s=0)).read(60) == FIRST_LINE
+    assert wire(FIRST_LINE, StreamLimits(grace_s=-1, slowest_bytes_s=0)).read(60) == FIRST_LINE

@@ -10,9 +10,9 @@ import pytest
 from collectors import retry_merge
 from collectors.node import collected_items, stream
 from collectors.node.collected_items import Item
-from collectors.node.program import Window, assembled, program
-from ha_report.files import bundle
-from ha_report.files.bundle import ItemRecord, NodeRecord
+from collectors.node.program import CollectionScope, assembled, program
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import ItemRecord, NodeRecord
 from tests.collectors.conftest import ALL_SHELLS, nodes_of, start, statuses
 
 ROWS = {item.file: item for rows in collected_items.PHASES.values() for item in rows}
@@ -24,7 +24,7 @@ FAST = "measure_pace() { pace=1; }"  # whatever else this machine is doing
 
 def window(**more):
     now = int(time.time())
-    return Window(now - 3600, now + 60, now, **more)
+    return CollectionScope(now - 3600, now + 60, now, **more)
 
 
 def taking(*rows, before=FAST, **more):
@@ -138,12 +138,12 @@ def test_what_a_report_rarely_needs_is_skipped_on_a_slow_node(only, status, run,
     text = program(window(), only).replace("phases() {\n", f"phases() {{\n{before}; items_took=$slow_after\n")
     came, _ = run(["dash"], text)
     assert statuses(came)["verify.txt"] == status
-    assert came.get(("err", "verify.txt"), "").strip() == (bundle.SPARED if status == "skipped" else "")
+    assert came.get(("err", "verify.txt"), "").strip() == (bundle_format.SPARED if status == "skipped" else "")
 
 
 def test_what_was_skipped_on_a_slow_node_is_a_note_and_no_failure():
-    node = NodeRecord("node01", "complete", items=[ItemRecord("verify.txt", "skipped", problem=bundle.SPARED)])
-    manifest = bundle.Manifest("1", None, None, None, None, nodes=[node])
+    node = NodeRecord("node01", "complete", items=[ItemRecord("verify.txt", "skipped", problem=bundle_format.SPARED)])
+    manifest = bundle_format.Manifest("1", None, None, None, None, nodes=[node])
     assert manifest.missing() == []
     assert manifest.spared()[0].startswith("node01: skipped verify.txt, as the node is slow")
     assert node.lacking() == node.items
@@ -161,7 +161,7 @@ def test_a_retry_that_gets_less_of_a_log_keeps_what_came_first(tmp_path):
 
 def test_a_slow_login_does_not_cost_the_start_of_the_window(run):
     now = int(time.time())
-    late = Window(now - 3600, now - 70, now - 70, login_s=600)
+    late = CollectionScope(now - 3600, now - 70, now - 70, login_s=600)
     came, _ = run(["dash"], assembled(late, {"test": (Item("a.txt", "echo $from"),)}, ["phase test"]))
     assert int(came["out", "a.txt"]) == late.begin_s
 
@@ -171,7 +171,7 @@ def test_a_window_that_ends_now_has_what_was_logged_while_the_status_was_taken(i
     log = tmp_path / "a.log"
     before = install(tmp_path / "bin", crm_mon=f"sleep 2; date '+%Y-%m-%dT%H:%M:%S%z node01 failed' >>{log}")
     now = int(time.time())
-    asked = Window(now - 3600, now, now, extra_logs=(str(log),), is_open=is_open)
+    asked = CollectionScope(now - 3600, now, now, extra_logs=(str(log),), is_open=is_open)
     text = program(asked, {"crm_mon.txt", "logs"}).replace("phases() {\n", f"phases() {{\n{before}\n")
     came, _ = run(["dash"], text.replace("found_paths=$(log_paths)", "found_paths=$extra_logs"))
     assert (b"failed" in came.get(("out", "a.log"), b"")) == is_open

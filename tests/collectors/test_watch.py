@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from collectors.watch.incidents import FOLLOWS_S, KNOWN_S, begins_incident, bundles_in, remove_oldest
-from ha_report.files.bundle import MANIFEST, SCHEMA
+from collectors.watch.one_bundle_per_incident import FOLLOWS_S, KNOWN_S, begins_incident, bundles_in, remove_oldest
+from ha_report.files.bundle_format import MANIFEST, SCHEMA
 
 ALERT = Path(__file__).resolve().parents[2] / "collectors/watch/alert.sh"
 MONITOR = {

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from collectors.watch import installation
 from ha_report.commands.watch import watch
-from ha_report.files.bundle import Manifest
+from ha_report.files.bundle_format import Manifest
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 

@@ -6,7 +6,7 @@ import zipfile
 
 import pytest
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from tests.collectors.conftest import LOG, files_below
 
 
@@ -78,6 +78,6 @@ def test_an_archive_without_its_end_is_named(unpacked):
 
 
 def test_a_bomb_ends_at_the_limit(unpacked):
-    done = unpacked(zip_of(("zeros", bytes(3 << 20)), ("ha-log", LOG)), Limits(total_bytes=1 << 20))
+    done = unpacked(zip_of(("zeros", bytes(3 << 20)), ("ha-log", LOG)), UnpackLimits(total_bytes=1 << 20))
     assert "more than" in done.damage
     assert sum(path.stat().st_size for path in done.root.rglob("*")) <= 2 << 20

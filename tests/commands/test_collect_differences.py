@@ -3,7 +3,7 @@
 from datetime import datetime, timezone
 
 from ha_report.commands.collect_derived_files import write_differences
-from ha_report.files.bundle import Manifest, NodeRecord
+from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.reading import read_incident
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)

@@ -10,7 +10,7 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
-from reports.monitoring import Gauge, Status, exposition, plugin_line
+from reports.exports.nagios_and_prometheus import Gauge, PluginStatus, exposition, plugin_line
 from tests.audit.clusters import ban, bundle, cib
 from tests.reports.schema import closed
 
@@ -57,11 +57,11 @@ def test_all_formats_have_the_status_of_the_present(show, text, status):
     plugin = show(text, "--format", "nagios")
     assert plugin.exit_code == status
     assert len(plugin.stdout.splitlines()[0].partition(" | ")[0]) <= 100
-    assert plugin.stdout.startswith(f"CLUSTER {Status(status).name} - ")
+    assert plugin.stdout.startswith(f"CLUSTER {PluginStatus(status).name} - ")
     assert f"\nha_report_status {status}\n" in show(text, "--format", "prometheus").stdout
     document = json.loads(show(text, "--format", "json").stdout)
     jsonschema.Draft202012Validator(SCHEMA).validate(document)
-    assert document["status"] == Status(status).name.lower()
+    assert document["status"] == PluginStatus(status).name.lower()
 
 
 def test_check_still_fails_for_a_failure_that_the_plugin_lets_pass(show):
@@ -85,7 +85,7 @@ def test_a_resource_has_its_metric_whatever_stopped_it(show, state, value):
 
 
 def test_a_long_line_keeps_its_numbers():
-    line = plugin_line(Status.OK, ["a\nb " * 900], {"nodes": 2})
+    line = plugin_line(PluginStatus.OK, ["a\nb " * 900], {"nodes": 2})
     assert line.splitlines()[0][97:] == "... | nodes=2"
     assert len(line) < 1024
 

@@ -110,7 +110,7 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
 def test_a_view_loads_nothing_that_only_others_show(view, unused):
     command = [sys.executable, "-c", COUNTED, "show", *view, demo.path("nic")]
     modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
-    assert "reports.summary_data" in modules
+    assert "reports.summary.summary_data" in modules
     assert not {f"reports.{name}" for name in unused.split()} & set(modules)
 
 

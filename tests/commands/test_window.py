@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.asked_window import AskedWindow
+from ha_report.incident.requested_window import AskedWindow
 from ha_report.reading import read_incident
 from ha_report.times import microseconds
 

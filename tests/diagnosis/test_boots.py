@@ -3,15 +3,15 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.boot_ends import Ending, boot_ends
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.reboot_causes import ShutdownKind, boot_ends
 from ha_report.incident.nodes.boots import boots_by_node
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.nodes.members_left import node_names
-from ha_report.incident.phrases import clock
-from ha_report.incident.story.steps import steps
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.membership_changes import node_names
+from ha_report.incident.story.build_story import steps
+from ha_report.incident.wording.phrases import clock
 from tests.rules.incidents import incident_of, set_date
 
 RUNNING = """\
@@ -75,7 +75,7 @@ def titles(incident, rule):
 def test_a_node_whose_log_ends_before_its_loss_was_dead_before_the_fencing(read):
     incident = read(RUNNING + BOOT)
     first = findings_of(incident)[0]
-    assert ending(incident).how is Ending.ABRUPT
+    assert ending(incident).how is ShutdownKind.ABRUPT
     assert "between 02:01:20 and 02:01:37" in first.title
     assert "The fencing is not the cause" in first.cause
     assert not any("responds" in step for step in first.remedy)
@@ -83,7 +83,7 @@ def test_a_node_whose_log_ends_before_its_loss_was_dead_before_the_fencing(read)
 
 def test_a_node_that_logged_on_after_its_loss_ended_by_the_fencing(read):
     incident = read(RUNNING + "02:02:40 chronyd[70]: Source 192.0.2.1 offline\n" + BOOT)
-    assert ending(incident).how is Ending.FENCING
+    assert ending(incident).how is ShutdownKind.FENCING
     assert not any("The fencing is not the cause" in finding.cause for finding in findings_of(incident))
 
 
@@ -114,7 +114,7 @@ def test_the_last_lines_of_sbd_tell_why_the_watchdog_reset_a_node(read, last_lin
 
 
 def test_a_lost_quorum_alone_does_not_blame_the_watchdog_as_sbd_may_have_a_disk(read):
-    assert ending(read(RUNNING + NO_QUORUM + BOOT)).how is Ending.ABRUPT
+    assert ending(read(RUNNING + NO_QUORUM + BOOT)).how is ShutdownKind.ABRUPT
 
 
 def test_a_saved_panic_is_the_cause(read):
@@ -131,7 +131,7 @@ def test_a_panic_on_request_is_not_sent_to_the_vendor(read):
 
 
 def test_a_panic_of_another_day_is_not(read):
-    assert ending(read(RUNNING + BOOT, crash=DUMP.format("2026-11-20T02:02:00+0000"))).how is Ending.ABRUPT
+    assert ending(read(RUNNING + BOOT, crash=DUMP.format("2026-11-20T02:02:00+0000"))).how is ShutdownKind.ABRUPT
 
 
 @pytest.mark.parametrize(
@@ -180,7 +180,7 @@ def test_the_list_of_boots_shows_the_boot_of_a_machine_without_a_kernel_log(read
         f" 0 {'c' * 32} Mon 2026-11-23 02:03:00 UTC Mon 2026-11-23 02:09:00 UTC\n"
     )
     incident = read(RUNNING + "02:03:00 systemd-journald[24]: Journal started\n", boots=listed)
-    assert ending(incident).how is Ending.ABRUPT
+    assert ending(incident).how is ShutdownKind.ABRUPT
 
 
 def test_a_boot_without_the_lines_before_it_is_not_called_a_crash(read):

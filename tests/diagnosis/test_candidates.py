@@ -5,8 +5,8 @@ import json
 import pytest
 
 from ha_report.diagnosis.advice import CLEAN_UP, Command
-from ha_report.diagnosis.investigation.faults.candidates import TESTS
-from ha_report.incident.finding import Aspect
+from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
+from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.schema import SCHEMA
 from tests.knowledge.manual import CANDIDATES, ran, written
 from tests.rules.incidents import diagnosed

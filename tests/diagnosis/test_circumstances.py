@@ -6,7 +6,7 @@ import tarfile
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from tests.conftest import SHARED
 from tests.rules.incidents import diagnosed
 

@@ -8,12 +8,12 @@ from click.testing import CliRunner
 
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
+from ha_report.diagnosis.claims.graph import TESTS
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
-from ha_report.diagnosis.graph import TESTS
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.trace import trace_of
-from ha_report.incident.finding import Claim, Depth, Finding
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.knowledge.base import daemon_symptoms, links
 from tests.growth import grows_evenly
 from tests.rules.incidents import DATA, copied, incident_of

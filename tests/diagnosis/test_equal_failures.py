@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from benchmarks.growing import Cluster
-from ha_report.diagnosis import equal_failures
 from ha_report.diagnosis.engine import diagnosis_of
+from ha_report.diagnosis.findings import equal_failures
 from tests.rules.incidents import incident_of
 
 DAY = timedelta(days=1)

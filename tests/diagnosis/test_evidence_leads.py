@@ -4,8 +4,8 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.investigation.faults import parameters
-from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
-from ha_report.incident.changes.change import Change
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.incident.changes.model import Change
 from parsers.system.service_files import configurations
 from tests.rules.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result
 

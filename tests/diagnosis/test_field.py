@@ -8,12 +8,12 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.incident.configuration_lookups import primitives_in
-from ha_report.placement.moments import latest
+from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.placement.cib_at_time import latest
 from ha_report.reading import read_incident
 from ha_report.times import named_zone
-from reports import json_report
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from tests.conftest import ROOT, SHARED
 from tests.incident.outputs_agree import disagreements, full_report
 from tests.incident.told_facts import without_facts
@@ -61,7 +61,7 @@ def examined(name, options):
     assert without_facts(report) == []
     assert report.verdict.finding in (None, *report.findings[:1])
     assert is_explained, "the first finding does not explain the first state line"
-    return json.loads(json.dumps(json_report.without_events(report))), harms, differing
+    return json.loads(json.dumps(report_json.without_events(report))), harms, differing
 
 
 @pytest.mark.parametrize("name", CASES)

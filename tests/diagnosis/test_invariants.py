@@ -16,7 +16,7 @@ from ha_report import translation
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.incident.history.periods import history_of
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from tests.conftest import SHARED
 from tests.rules.incidents import DATA, SYMPTOMS, copied, diagnosed, incident_of, set_date
 

@@ -14,8 +14,8 @@ import pytest
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.incident.facts.listing import fact_with_id
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.all_facts import fact_with_id
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.service_state import down_resources
 from tests.diagnosis.healing import recovery_of
@@ -37,7 +37,7 @@ STOPS_OR_CLEANS_UP = re.compile(
     r"--cleanup|crm_resource -C|(?:resource|cluster) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
     r"|systemctl (?:stop|restart|disable --now)"
 )
-HEALTHY = (Kind.RAN, Kind.PROMOTED, Kind.MEMBER, Kind.DC)
+HEALTHY = (FactKind.RAN, FactKind.PROMOTED, FactKind.MEMBER, FactKind.DC)
 
 
 def cases(test):
@@ -82,10 +82,10 @@ def test_nothing_lasts_once_the_incident_is_healed(name):
 def contradictions(incident, report):
     """Yield the lasting facts of which the history has the opposite."""
     is_false = {
-        Kind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
-        Kind.RAN: lambda fact: fact.node in whereabouts(incident, fact.resource).stopped,
-        Kind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
-        Kind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
+        FactKind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
+        FactKind.RAN: lambda fact: fact.node in whereabouts(incident, fact.resource).stopped,
+        FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
+        FactKind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
     }
     yield from (
         text for fact, text in report.facts if fact.lasts and fact.kind in is_false and is_false[fact.kind](fact)

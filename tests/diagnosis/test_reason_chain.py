@@ -3,10 +3,10 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
+from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_incident
-from reports.build_summary import build_summary
-from reports.monitoring import Status, status_of
+from reports.exports.nagios_and_prometheus import PluginStatus, status_of
+from reports.summary.build_summary import build_summary
 from tests.placement.cibs import (
     APP,
     FENCE_DEVICE,
@@ -133,7 +133,7 @@ def test_a_planned_start_waits_for_a_pending_fencing(report):
 def test_what_is_stopped_as_configured_raises_no_alarm(report, text):
     summary, _ = report(text)
     assert summary.state.stopped_as_configured == ("app",)
-    assert status_of(summary.state) == Status.OK
+    assert status_of(summary.state) == PluginStatus.OK
     assert "error" not in {finding.severity for finding in summary.findings}
 
 

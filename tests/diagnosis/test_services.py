@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.all_changes import changes_of
 from ha_report.reading import read_incident
 from tests.conftest import ROOT
 

@@ -3,7 +3,7 @@
 from ha_report.fleet.bundle_analysis import Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.index import opened_for_writing
-from ha_report.fleet.index_layout import Place
+from ha_report.fleet.index_layout import IndexPartition
 from ha_report.fleet.query import open_index, ready_queries, run_query
 
 
@@ -31,7 +31,7 @@ def sql(folder, text):
 
 
 def rows_file(folder, table, cluster, month):
-    return Place(cluster, month).file(folder, table)
+    return IndexPartition(cluster, month).file(folder, table)
 
 
 def files_of(folder):

@@ -7,13 +7,13 @@ import pytest
 
 from ha_report.errors import DestinationInTheWay
 from ha_report.fleet.answer_formats import format_answer
-from ha_report.fleet.query import Answer, Filters, ready_queries
+from ha_report.fleet.query import Filters, QueryResult, ready_queries
 from ha_report.fleet.report import check_destination, with_reports
-from ha_report.fleet.report_page import Page, WorstCluster, page_of, render
+from ha_report.fleet.report_page import FleetPage, WorstCluster, page_of, render
 from tests.fleet.indexing import index, sql
 from tests.fleet.small_bundles import result, small_bundle
 
-EMPTY = Page({"clusters": 3}, [], [], [], [], [], [], [])
+EMPTY = FleetPage({"clusters": 3}, [], [], [], [], [], [], [])
 
 
 def test_the_headline_counts_clusters_with_an_error_or_a_failed_operation():
@@ -59,7 +59,7 @@ def test_a_folder_with_other_things_is_not_replaced_by_the_page(tmp_path):
 
 
 def test_a_table_has_numbers_at_the_right_and_a_dash_for_what_is_unknown():
-    answer = Answer(("cluster", "errors", "cause", "bundles"), [("shop", 12, None, 1), ("bank", None, None, 2)])
+    answer = QueryResult(("cluster", "errors", "cause", "bundles"), [("shop", 12, None, 1), ("bank", None, None, 2)])
     assert format_answer(answer, "table").splitlines() == [
         "cluster  errors  cause  bundles",
         "shop         12  -            1",

@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 from ha_report.fleet.answer_formats import format_answer
-from ha_report.fleet.query import Answer, Filters, open_index, ready_queries
+from ha_report.fleet.query import Filters, QueryResult, open_index, ready_queries
 from ha_report.fleet.tables import TABLES
 from tests.fleet.indexing import ask, index, sql
 
@@ -236,14 +236,14 @@ def test_sql_may_do_no_more_than_read_the_index(made, text, unasked_server):
 
 
 def test_no_cell_of_csv_is_a_formula():
-    output = format_answer(Answer(("cluster", "n"), [("=cmd|' /C calc'!A0", 1), ("@x", 2), ("plain", -3)]), "csv")
+    output = format_answer(QueryResult(("cluster", "n"), [("=cmd|' /C calc'!A0", 1), ("@x", 2), ("plain", -3)]), "csv")
     rows = list(csv.reader(io.StringIO(output)))
     assert [row[0] for row in rows[1:]] == ["'=cmd|' /C calc'!A0", "'@x", "plain"]
     assert rows[3][1] == "-3", "a number is no formula"
 
 
 def test_no_escape_reaches_the_terminal():
-    output = format_answer(Answer(("cluster",), [("\x1b[2Jgone\nnew line\u202e",)]), "table")
+    output = format_answer(QueryResult(("cluster",), [("\x1b[2Jgone\nnew line\u202e",)]), "table")
     assert output.splitlines() == ["cluster", "\\x1b[2Jgone new line\\u202e"]
 
 
@@ -253,10 +253,12 @@ def test_a_folder_that_is_no_index_is_refused(tmp_path):
 
 
 def test_a_cell_without_a_value_is_empty():
-    assert format_answer(Answer(("cluster", "n"), [(None, 1), ("plain", None)]), "csv") == "cluster,n\n,1\nplain,\n"
+    assert (
+        format_answer(QueryResult(("cluster", "n"), [(None, 1), ("plain", None)]), "csv") == "cluster,n\n,1\nplain,\n"
+    )
 
 
-WIDE = Answer(("cluster", "cause", "n"), [("shop", "the disk of the database is full " * 4, 12)])
+WIDE = QueryResult(("cluster", "cause", "n"), [("shop", "the disk of the database is full " * 4, 12)])
 
 
 def test_a_table_fits_the_width_and_loses_no_word():
@@ -266,7 +268,7 @@ def test_a_table_fits_the_width_and_loses_no_word():
 
 
 def test_too_many_columns_become_a_block_for_each_row():
-    answer = Answer(tuple(f"column{number}" for number in range(9)), [tuple(range(9))] * 2)
+    answer = QueryResult(tuple(f"column{number}" for number in range(9)), [tuple(range(9))] * 2)
     block = "".join(f"column{number}  {number}\n" for number in range(9))
     assert format_answer(answer, "table", 50) == f"{block}\n{block}"
 

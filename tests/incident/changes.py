@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import Source
-from ha_report.incident.system_facts import PackageChange, PathStatus, SystemFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import PackageChange, PathStatus, SystemFacts
 from ha_report.times import SECOND
 from tests.incident.excerpts import BEGIN, at, line
 

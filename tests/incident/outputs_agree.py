@@ -1,12 +1,12 @@
 """Compares what the parts of a report say is running at the end."""
 
-from ha_report.diagnosis.node_answers import answers_of
-from ha_report.incident.configuration_lookups import parents_of, primitives_in
+from ha_report.diagnosis.why.placement_answers import answers_of
+from ha_report.incident.cluster_config.lookups import parents_of, primitives_in
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.periods import history_of
-from reports import json_report
-from reports.build_report import build_report
-from reports.timeline.affected import with_members
+from reports.content.build_report import build_report
+from reports.exports import report_json
+from reports.timeline.affected_lanes import with_members
 
 
 def full_report(incident, findings):
@@ -15,7 +15,7 @@ def full_report(incident, findings):
 
 def disagreements(incident, report):
     """Yield where first line, timeline, story, `why` and report.json differ on what runs at the end."""
-    data = json_report.without_events(report)
+    data = report_json.without_events(report)
     outages = {outage["resource"]: outage["trouble"] for outage in data["state"]["outages"]}
     troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(incident, held)}
     down = {name for name, trouble in troubles.items() if trouble == "down"}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.incident.model import Event
-from ha_report.incident.operations.attribute_agent_lines import attributed
+from ha_report.incident.model.core import Event
+from ha_report.incident.operations.assign_agent_lines import attributed
 
 SECOND = 1_000_000
 BASE = dict.fromkeys(Event._fields) | {

@@ -5,11 +5,11 @@ import gzip
 import pytest
 
 from ha_report.incident.changes import limits
-from ha_report.incident.changes.change import CHANGED, SETTING, Change
-from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import CHANGED, SETTING, Change
+from ha_report.incident.story.build_story import steps
 from ha_report.incident.story.changes import with_change_steps
-from ha_report.incident.story.steps import steps
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from tests.incident.changes import (
     PORT,
     WEB,

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 import ha_report
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.finding import Aspect
+from ha_report.incident.results.finding import Aspect
 from tests.incident.changes import PORT, WEB, inputs, package, path, role, saved, setting, sudo, with_system
 from tests.incident.excerpts import agent, lost, result, start, stop
 

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta, timezone
 
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incident.story.chapters import chapters, is_older_than_logs, is_outdated
 from tests.reports.incidents import BEGIN_US, FAILED_START, NO_ROUTE, incident, log, result
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.lookups import (
     agent_of,
     failure_timeout_of,
     multi_node_resources,

@@ -3,10 +3,10 @@
 import pytest
 
 from ha_report.incident.history.absences import Onset, absences_of
-from ha_report.incident.history.stays import doubles_during
+from ha_report.incident.history.run_intervals import doubles_during
 from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, departures_caused_by
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.nodes.members_left import node_names, other_names
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.membership_changes import node_names, other_names
 from ha_report.incident.nodes.partitions import partitions, seen_only_by_cut_off
 from tests.incident.excerpts import (
     back,

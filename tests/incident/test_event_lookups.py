@@ -5,7 +5,7 @@ from copy import copy
 import pytest
 
 from ha_report.incident.event_lookups import distinct_events, events_about, events_of, written_by
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from tests.incident.excerpts import line, lost, scheduler, seconds, start, stop
 from tests.reports.incidents import START, incident
 

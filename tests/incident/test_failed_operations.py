@@ -1,8 +1,8 @@
 """Many reports, one failure: how operation records become failed operations."""
 
-from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
+from ha_report.incident.model.core import COMPLETE, TIMED_OUT, OperationRecord, Source
 from ha_report.incident.operations.execution import RecoveryTimes
-from ha_report.incident.operations.failed_operations import failed_operations
+from ha_report.incident.operations.merge_records import failed_operations
 from ha_report.times import SECOND
 
 BASE = {

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.nodes.fence_devices import agent_statements, has_worked, statements_of, words_of_agent
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.folded_failures import failures
 from tests.incident.excerpts import controller, fenced, line, result, seconds, status
 
 

@@ -3,11 +3,10 @@
 import pytest
 
 from ha_report.incident.lines.message_clarity import clarity, clearest_message, without_traceback
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, names_cause, reported_reason
-from ha_report.incident.operations.failures import (
+from ha_report.incident.operations.folded_failures import (
     agent_message,
     failures,
     failures_at,
@@ -15,6 +14,7 @@ from ha_report.incident.operations.failures import (
     result_lines,
     sources_of,
 )
+from ha_report.incident.operations.model import Failure
 from tests.incident.excerpts import agent, at, controller, line, output, result, row, start, status
 from tests.reports.incidents import FAILED_START, incident
 

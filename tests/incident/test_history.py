@@ -4,18 +4,18 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
-from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.present import is_forgotten
+from ha_report.incident.history.remaining_effects import is_forgotten
+from ha_report.incident.history.run_intervals import doubles
 from ha_report.incident.history.service_state import service_state
-from ha_report.incident.history.stays import doubles
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.operations.failures import failures as failures_of
-from ha_report.incident.story.steps import steps
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.operations.folded_failures import failures as failures_of
+from ha_report.incident.story.build_story import steps
 from ha_report.placement.moves import moves
-from reports import json_report
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from tests.incident.excerpts import (
     agent,
     at,
@@ -329,7 +329,7 @@ def test_why_has_the_moves_of_which_the_dcs_log_is_missing(read):
 
 def test_report_json_lists_a_left_over_node_but_does_not_count_it():
     with copied(DATA / "node-left-over/positive") as folder, incident_of(folder) as incident:
-        data = json_report.without_events(build_report(incident, [], version="0"))
+        data = report_json.without_events(build_report(incident, [], version="0"))
     assert [node["roles"] for node in data["nodes"] if node["state"] == "offline"] == [["left over"]]
     assert data["state"]["nodes"] == len(data["nodes"]) - 1
 

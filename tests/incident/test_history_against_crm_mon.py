@@ -8,7 +8,7 @@ from collections import defaultdict
 import pytest
 
 from ha_report.incident.history.last_state import is_down_now, is_node_up
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from ha_report.reading import read_incident
 from tests.conftest import ADMINS_PATH, ROOT
 

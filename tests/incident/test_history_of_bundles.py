@@ -5,8 +5,8 @@ import random
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.history.final_status import members_of
 from ha_report.incident.history.last_state import is_down_now, is_node_up
-from ha_report.incident.history.listing import members_of
 from ha_report.incident.history.model import DOES_NOT_RUN, RUNS
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import shown_resources, status_observations, statuses

@@ -1,9 +1,9 @@
 """The impact of a finding tells what followed from its facts, and nothing else."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.finding import Aspect
-from reports import markdown
-from reports.build_report import build_report
+from ha_report.incident.results.finding import Aspect
+from reports.content.build_report import build_report
+from reports.markdown import ticket
 from tests.incident.excerpts import fenced, line, result, row, scheduler, start, status, stop
 
 CONFIGURATION = (
@@ -57,7 +57,7 @@ def test_a_ticket_names_the_agent_and_has_what_the_kernel_of_that_node_said_befo
     kernel = [line(80, "red", "kernel", "sd 2:0:0:1: alua: port group 01"), line(81, "blue", "kernel", "eth7: renamed")]
     noise = [line(90, "red", "cron", f"job {number}") for number in range(9)]
     incident = read(*kernel, *noise, result(100, "start", 1), files={"crm_mon.txt": status(row("web", "Stopped"))})
-    text = markdown.render(build_report(incident, findings_of(incident), version="0"))
+    text = ticket.render(build_report(incident, findings_of(incident), version="0"))
     assert "ocf:heartbeat:apache" in text.partition("Agent: web")[2].partition("\n")[0].replace("\\", "")
     assert "alua: port group 01" in text
     assert "eth7" not in text

@@ -5,7 +5,7 @@ from array import array
 import pytest
 
 from ha_report.incident.lines.quotes import Places, Quotes
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 
 
 def places():

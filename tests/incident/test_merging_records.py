@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.incident.model import COMPLETE, TIMED_OUT, Event, OperationRecord, Source
-from ha_report.incident.operations.attribute_agent_lines import attributed
+from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OperationRecord, Source
+from ha_report.incident.operations.assign_agent_lines import attributed
 from ha_report.incident.operations.execution import RecoveryTimes
 from ha_report.times import SECOND, microseconds
 from tests.incident import test_attribution as lines

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.lines import quotes
 from ha_report.incident.lines.quotes import Places, Quotes
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
 
 
 @pytest.fixture(params=["plain", "compressed"])

@@ -1,6 +1,6 @@
 import pytest
 
-from ha_report.incident.model import CANCELLED, COMPLETE, TIMED_OUT
+from ha_report.incident.model.core import CANCELLED, COMPLETE, TIMED_OUT
 from ha_report.incident.operations.return_codes import failed, status_of
 
 

@@ -1,6 +1,6 @@
 """The times and the facts of the state lines."""
 
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from tests.incident.excerpts import lost, result, row, start, status, stop
 from tests.incident.told_facts import without_facts
 

@@ -4,10 +4,10 @@ import pytest
 
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.stays import doubles, moves, placement
+from ha_report.incident.history.run_intervals import doubles, moves, placement
 from ha_report.incident.incident import Readings
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
-from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.partitions import partitions
 from tests.rules.incidents import DATA, copied, incident_of
 

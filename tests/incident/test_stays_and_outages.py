@@ -5,13 +5,13 @@ import pytest
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.run_intervals import doubles, doubtful_periods, placement
 from ha_report.incident.history.service_state import impaired_resources, service_state
-from ha_report.incident.history.stays import doubles, doubtful_periods, placement
 from ha_report.incident.incident import Readings
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.times import SECOND
-from reports.json_report import state_entry
+from reports.exports.report_json import state_entry
 from tests.incident.excerpts import (
     cib,
     controller,

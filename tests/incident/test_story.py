@@ -1,8 +1,8 @@
 """The operator's log tells each step in a plain sentence."""
 
-from ha_report.incident.model import Source
-from ha_report.incident.story.steps import steps
-from reports.language import language_of
+from ha_report.incident.model.core import Source
+from ha_report.incident.story.build_story import steps
+from reports.text.language import language_of
 from tests.reports.incidents import BEGIN, FAILED_START, agent, event, incident, result
 from tests.rules.incidents import DATA, copied, incident_of
 

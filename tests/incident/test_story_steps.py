@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.story.steps import steps
+from ha_report.incident.story.build_story import steps
 from tests.incident.excerpts import (
     controller,
     fenced,

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ha_report.incident.configuration import Address, MembersSeen, Route
 from ha_report.incident.history.service_state import service_state
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Address, MembersSeen, Route
+from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, canonical_form, last_networks
 from ha_report.incident.nodes.node_views import MembershipView, is_of_node, last_views, separate_memberships
 from tests.incident.excerpts import row, start, status

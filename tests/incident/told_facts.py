@@ -1,9 +1,9 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
-from ha_report.incident.finding import Aspect
-from reports.answer import NONE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from ha_report.incident.results.finding import Aspect
 from reports.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
-from reports.timeline.affected import with_members
+from reports.summary.state_lines import NONE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from reports.timeline.affected_lanes import with_members
 
 NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler
 

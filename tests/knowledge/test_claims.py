@@ -6,9 +6,9 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.incident.finding import Aspect
+from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.base import symptoms
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from tests.rules.incidents import diagnosed, set_date
 
 FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())

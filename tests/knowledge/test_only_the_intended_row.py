@@ -9,7 +9,7 @@ import pytest
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from tests.knowledge import installed_messages
 from tests.rules.incidents import SYMPTOMS
 

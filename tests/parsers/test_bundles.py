@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from parsers.bundles import files_of
-from parsers.layouts import LAYOUTS, layout_of
+from parsers.bundle_layouts import LAYOUTS, layout_of
+from parsers.source_files import files_of
 
 
 @pytest.mark.parametrize("row", LAYOUTS, ids=lambda row: row.name)

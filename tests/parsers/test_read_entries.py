@@ -8,10 +8,10 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.model import Evidence
-from parsers.bundle_file import OWN_REPORT, recognise_file
-from parsers.bundles import FoundFile
+from ha_report.incident.model.core import Evidence
+from parsers.file_kinds import OWN_REPORT, recognise_file
 from parsers.read import ReadOptions, read
+from parsers.source_files import FoundFile
 from tests.conftest import ROOT
 
 UTC = timezone.utc

@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from parsers import layouts
-from parsers.readers import READERS, SYSTEM_READERS, WITH_TIMES, reader_of
+from parsers import bundle_layouts
+from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, reader_of
 from parsers.recognise import (
     TEXTS,
     XML,
@@ -104,6 +104,9 @@ def test_documents_and_photos_are_named_for_what_they_are(head, kind):
 
 
 def test_every_format_that_a_layout_names_has_a_reader():
-    named = {kind for layout in layouts.LAYOUTS for _, kind in layout.paths} - {*layouts.NO_FORMATS, layouts.SECTIONS}
+    named = {kind for layout in bundle_layouts.LAYOUTS for _, kind in layout.paths} - {
+        *bundle_layouts.NO_FORMATS,
+        bundle_layouts.SECTIONS,
+    }
     assert len(named) > 10
     assert named <= {*READERS, *SYSTEM_READERS}

@@ -2,8 +2,8 @@
 
 from datetime import datetime, timezone
 
-from ha_report.incident.model import base_name
-from ha_report.placement.model import Kind
+from ha_report.incident.model.core import base_name
+from ha_report.placement.model import ResourceKind
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.schedule import evaluate, situation_of
 from parsers.text import xml_tree
@@ -90,7 +90,9 @@ def answers(text, name="app"):
 def decided(text):
     """Return what will run where, such as "app node01 promoted, db node02"."""
     found = situation(text)
-    resources = (inner for outer in found.moment.resources for inner in outer.walk() if inner.kind == Kind.PRIMITIVE)
+    resources = (
+        inner for outer in found.moment.resources for inner in outer.walk() if inner.kind == ResourceKind.PRIMITIVE
+    )
     places = (
         f"{base_name(resource.id)} {resource.assigned_to.name}{' promoted' * found.blocks.is_promoted(resource)}"
         for resource in resources

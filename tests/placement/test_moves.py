@@ -4,7 +4,7 @@ import bz2
 
 import pytest
 
-from ha_report.placement.moments import latest, scheduler_inputs
+from ha_report.placement.cib_at_time import latest, scheduler_inputs
 from ha_report.placement.moves import moves
 from ha_report.reading import read_incident
 from ha_report.times import SECOND

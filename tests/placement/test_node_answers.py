@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.node_answers import FEW_ANSWERS, answers_of
+from ha_report.diagnosis.why.placement_answers import FEW_ANSWERS, answers_of
 from ha_report.reading import read_incident
 from tests.placement.cibs import NODES, ONLINE, cib, primitive, started, state
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.diagnosis.why.remedies import remedies
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.reasons.explain import Explainer
 from tests.placement.cibs import situation

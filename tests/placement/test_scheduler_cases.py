@@ -9,11 +9,11 @@ from pathlib import PurePath
 
 import pytest
 
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import score_of
-from ha_report.placement.model import Kind, Role
+from ha_report.placement.model import ResourceKind, Role
 from ha_report.placement.schedule import evaluate
 from parsers.text import xml_tree
 
@@ -111,7 +111,7 @@ def expected_changes(text):
 def found_changes(moment, blocks):
     changes = Counter()
     for resource in all_resources(moment):
-        if resource.kind != Kind.PRIMITIVE:
+        if resource.kind != ResourceKind.PRIMITIVE:
             continue
         target = resource.assigned_to if resource.next_role != Role.STOPPED and resource not in blocks.starts else None
         name, current = base_name(resource.id), resource.current_node
@@ -134,7 +134,7 @@ def found_promotions(moment, blocks):
     return Counter(
         (base_name(resource.id), resource.assigned_to.name)
         for resource in all_resources(moment)
-        if resource.kind == Kind.PRIMITIVE and resource.role != Role.PROMOTED and blocks.is_promoted(resource)
+        if resource.kind == ResourceKind.PRIMITIVE and resource.role != Role.PROMOTED and blocks.is_promoted(resource)
     )
 
 

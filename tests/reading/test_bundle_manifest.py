@@ -5,8 +5,8 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.files import bundle
-from ha_report.files.bundle import ItemRecord, Manifest, NodeRecord
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 DENIED, NOT_CONNECTED = "Permission denied", "Transport endpoint is not connected"
@@ -79,4 +79,4 @@ def test_fields_of_a_later_version_are_passed_over(tmp_path):
     content = written.as_json()
     content["nodes"][0]["colour"] = content["nodes"][0]["items"][0]["colour"] = "blue"
     (tmp_path / "manifest.json").write_text(json.dumps(content))
-    assert bundle.load(tmp_path) == written
+    assert bundle_format.load(tmp_path) == written

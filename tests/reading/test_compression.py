@@ -11,7 +11,7 @@ from functools import partial
 import pytest
 
 from ha_report.files import compression
-from ha_report.files.compression import DAMAGE, Contents, compression_of, decompressed, is_compressed, opened
+from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of, decompressed, is_compressed, opened
 from ha_report.files.zstandard import zstd
 from parsers.recognise import HEAD
 from parsers.text.file_head import read_beginning
@@ -35,7 +35,7 @@ TEXT = b"".join(b"%d %x\n" % (number, LINES.getrandbits(64)) for number in range
 def read(packed, kind, *, fast, room=1 << 16):
     """Return what can be had of packed bytes, and what is said of their defect."""
     found = bytearray()
-    with Contents(io.BytesIO(packed), kind, fast=fast) as stream:
+    with DecompressedStream(io.BytesIO(packed), kind, fast=fast) as stream:
         try:
             while part := stream.read1(room):
                 found += part
@@ -90,7 +90,7 @@ def test_of_what_is_damaged_a_fast_decoder_loses_nothing(kind):
 @pytest.mark.parametrize("fast", [True, False])
 @pytest.mark.parametrize("kind", PACK)
 def test_it_goes_on_at_any_place(kind, fast):
-    with Contents(io.BytesIO(PACK[kind](TEXT)), kind, fast=fast) as stream:
+    with DecompressedStream(io.BytesIO(PACK[kind](TEXT)), kind, fast=fast) as stream:
         for place in (400_000, 5, 200_000, 0):
             assert stream.seek(place) == stream.tell() == place
             assert stream.read(100) == TEXT[place : place + 100]

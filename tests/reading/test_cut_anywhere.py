@@ -12,8 +12,8 @@ import pytest
 from ha_report.errors import UserError
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.service_state import service_state
-from ha_report.incident.model import base_name
-from reports.answer import calm_parts
+from ha_report.incident.model.core import base_name
+from reports.summary.state_lines import calm_parts
 from tests.diagnosis.test_unrelated_lines import FIELD, folder_of
 from tests.known_failures import listed_in, marks_for
 from tests.rules import small_cases

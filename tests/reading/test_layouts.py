@@ -9,13 +9,13 @@ from datetime import timedelta
 import pytest
 from click.testing import CliRunner
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from ha_report.commands.analyze import analyze
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.configuration_lookups import configurations, sbd_settings
+from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
 from ha_report.reading import read_incident
-from parsers.bundles import MemberChoice
+from parsers.source_files import MemberChoice
 from tests.archives import link, member, tar_of
 from tests.reading.test_reading import AGENT, RESULT, inputs, read
 
@@ -99,7 +99,7 @@ def test_unrelated_members_are_not_unpacked(tmp_path, form):
 def test_unrelated_members_have_a_limit_of_their_own(tmp_path):
     def damage(count):
         (tmp_path / "archive").write_bytes(tar_with({f"sys/{number}": "" for number in range(count)} | {LOG: RESULT}))
-        return unpack(tmp_path / "archive", tmp_path / str(count), Limits(members=2), MemberChoice().wants).damage
+        return unpack(tmp_path / "archive", tmp_path / str(count), UnpackLimits(members=2), MemberChoice().wants).damage
 
     assert damage(20) is None
     assert "more than 20 members" in damage(30)

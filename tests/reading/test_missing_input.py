@@ -11,11 +11,11 @@ import zipfile
 import pytest
 from click.testing import CliRunner
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from ha_report import sources
 from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.configuration_lookups import sbd_settings
+from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.reading import read_incident
 from parsers.network.reader import is_cut
 from tests.archives import member, tar_of
@@ -251,7 +251,7 @@ def test_a_zip_archive_with_too_many_members_is_refused_by_the_number_in_its_dir
     data = zip_of({"a": b"", "b": b"", "c": b""}).replace(b"PK\x01\x02", b"????")  # its entries are not needed
     (tmp_path / "many.zip").write_bytes(data)
     write(tmp_path, NODE)
-    with read_incident([str(tmp_path)], None, lambda _: None, limits=Limits(members=2)) as (_, problems):
+    with read_incident([str(tmp_path)], None, lambda _: None, limits=UnpackLimits(members=2)) as (_, problems):
         assert problems == ["many.zip: the archive has more than 2 members; nothing could be read"]
 
 

@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from ha_report.files.read_ahead import start_early
 from tests.archives import member, tar_of
@@ -21,7 +21,7 @@ def packed():
 
 @pytest.mark.parametrize(
     ("end", "limits", "is_whole"),
-    [(None, Limits(), True), (-2000, Limits(), False), (None, Limits(total_bytes=2 << 20), False)],
+    [(None, UnpackLimits(), True), (-2000, UnpackLimits(), False), (None, UnpackLimits(total_bytes=2 << 20), False)],
     ids=["whole", "cut", "beyond the limit"],
 )
 def test_all_before_the_end_is_unpacked_and_no_thread_is_left(tmp_path, packed, end, limits, is_whole):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from tests.rules.incidents import diagnosed
 
 LOGS = {

@@ -5,7 +5,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.times import instant
 from tests.reading.test_layouts import write
 from tests.reading.test_reading import read

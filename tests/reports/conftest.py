@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from reports.html.page import render
 from tests.reports import incidents
 from tests.reports.incidents import NO_ROUTE, VERSION

@@ -3,9 +3,8 @@
 from datetime import datetime, timezone
 
 from ha_report.diagnosis.engine import rules
-from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import (
+from ha_report.incident.model.core import (
     ClusterFacts,
     Event,
     Evidence,
@@ -17,6 +16,7 @@ from ha_report.incident.model import (
     Snapshot,
     Source,
 )
+from ha_report.incident.results.finding import Claim, Finding
 
 VERSION = "0.1"
 BEGIN = datetime(2026, 11, 23, 2, 1, tzinfo=timezone.utc)

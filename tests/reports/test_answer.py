@@ -7,14 +7,15 @@ import re
 
 import pytest
 
-from ha_report.incident.history.listing import Members, NodeOutage
+from ha_report.incident.history.final_status import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.incident.wording.times import duration_text
-from reports import markdown, terminal
-from reports.answer import answer_of
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from reports.html.page import render
+from reports.markdown import ticket
+from reports.summary.state_lines import answer_of
+from reports.terminal import full_view
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, incident, log, nic_none
 
 SECOND = 1_000_000
@@ -73,8 +74,8 @@ ALL_IS_WELL = "2 of 2 nodes online, 2 of 2 resources running; nothing failed in 
 def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     report = healthy()
     assert report.verdict.sentence == ALL_IS_WELL
-    assert markdown.render(report).split("\n\n")[1] == f"# {ALL_IS_WELL}"  # after the state
-    assert "\n".join(terminal.lines(report, colour=False)).split("\n\n")[1] == ALL_IS_WELL
+    assert ticket.render(report).split("\n\n")[1] == f"# {ALL_IS_WELL}"  # after the state
+    assert "\n".join(full_view.lines(report, colour=False)).split("\n\n")[1] == ALL_IS_WELL
     assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
 
 

@@ -5,10 +5,16 @@ import json
 import jsonschema
 import pytest
 
-from ha_report.incident.model import Source
-from ha_report.incident.node_answers import AnswerReason, ClusterAnswers, NodeAnswer, ResourceAnswers, Statement
-from reports import json_report
-from reports.build_report import build_report
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.placement_answers import (
+    AnswerReason,
+    CibStatement,
+    ClusterAnswers,
+    NodeAnswer,
+    ResourceAnswers,
+)
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from reports.html.answers_table import FEW_RESOURCES
 from reports.html.page import render
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
@@ -20,7 +26,7 @@ REASON = AnswerReason(
     "colocation",
     "r_ip needs <db>.",
     CIB,
-    (Statement("db is disabled.", None),),
+    (CibStatement("db is disabled.", None),),
     ("Start it:", "$ crm resource start db"),
 )
 BANNED = ResourceAnswers(
@@ -81,7 +87,7 @@ def test_without_a_state_there_is_no_such_section():
 
 
 def test_json_has_an_entry_for_each_resource_and_node():
-    document = json.loads(json_report.render(report(BANNED, RUNS)))
+    document = json.loads(report_json.render(report(BANNED, RUNS)))
     jsonschema.Draft202012Validator(CLOSED).validate(document)
     assert [(answer["resource"], answer["node"], answer["verdict"]) for answer in document["why"]] == [
         ("r_ip", "node01", "may not run"),

@@ -2,9 +2,9 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model import NodeState, Snapshot
-from reports.report_data import Lane, Mark
-from reports.timeline.affected import is_quiet, number_of_resources, with_members
+from ha_report.incident.model.core import NodeState, Snapshot
+from reports.content.report_data import Lane, Mark
+from reports.timeline.affected_lanes import is_quiet, number_of_resources, with_members
 from reports.timeline.build_timeline import MOST_BARS, MOST_MARKS, merge_bars
 from reports.timeline.marks import merge_marks
 from tests.reports.incidents import (

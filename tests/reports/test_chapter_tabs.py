@@ -2,8 +2,8 @@
 
 from datetime import timedelta
 
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
-from reports.build_report import build_report
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from reports.content.build_report import build_report
 from reports.html.page import MOST_FINDINGS, findings_below, render
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none, of_rule
 

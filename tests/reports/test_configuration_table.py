@@ -1,7 +1,7 @@
-from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import Source
-from reports.configuration_table import settings_of
+from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.incident.model.core import Source
+from reports.content.configuration_table import settings_of
 from tests.reports.incidents import incident
 
 

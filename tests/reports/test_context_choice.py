@@ -3,8 +3,8 @@
 import pytest
 
 from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model import Evidence, InputFile
-from reports.context_lines import (
+from ha_report.incident.model.core import Evidence, InputFile
+from reports.content.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
     TimedLine,
@@ -13,7 +13,7 @@ from reports.context_lines import (
     context_line,
     nearest,
 )
-from reports.report_data import ContextLine
+from reports.content.report_data import ContextLine
 from tests.reports.incidents import BEGIN_US, START, event, incident
 
 SECOND = 1_000_000

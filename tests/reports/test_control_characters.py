@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from reports.control_characters import one_line, visible
+from reports.text.control_characters import one_line, visible
 
 
 @pytest.mark.parametrize(

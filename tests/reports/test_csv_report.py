@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from ha_report.incident.model import Event
-from reports.csv_report import guarded, render
-from reports.event_rows import by_column
+from ha_report.incident.model.core import Event
+from reports.content.event_importance import by_column
+from reports.exports.events_csv import guarded, render
 from tests.reports.incidents import START, event, hostile
 
 

@@ -1,4 +1,4 @@
-from reports.report_data import Bar, Lane
+from reports.content.report_data import Bar, Lane
 from reports.timeline.svg import Connection, connections
 from tests.reports.incidents import event, incident
 from tests.reports.timelines import second, start, stop, timeline_of

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from ha_report.incident.model import InputFile
-from reports.build_report import build_report
+from ha_report.incident.model.core import InputFile
+from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.timeline import density as density_module
 from reports.timeline.density import BINS, FEW_LOGS, density_of

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.incident.configuration import Configuration, ConfiguredResource, Version, VersionFacts
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import ClusterFacts, FailCount, NodeState, ResourceState, Source
+from ha_report.incident.model.configuration import Configuration, ConfiguredResource, Version, VersionFacts
+from ha_report.incident.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
 from reports.difference import outputs
-from reports.difference.compare import Change, compare
+from reports.difference.compare import ChangedValue, compare
 from tests.reports.incidents import NO_ROUTE, VERSION, incident
 
 LINE = Source("file", 1)
@@ -125,4 +125,4 @@ def test_markdown_has_the_numbers_once():
     [("eth0", "`eth0`"), ("a|b", r"`a\|b`"), ("`date`", "`` `date` ``"), ("a``b*", "```a``b*```")],
 )
 def test_no_value_ends_its_code_span_or_its_cell(value, shown):
-    assert outputs.change_row(Change("web", "ip", value, None), None) == f"| - | `web` | ip | {shown} |  |"
+    assert outputs.change_row(ChangedValue("web", "ip", value, None), None) == f"| - | `web` | ip | {shown} |  |"

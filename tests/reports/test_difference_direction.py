@@ -1,6 +1,6 @@
 import pytest
 
-from reports.difference.compare import Change, Part, direction_of, headline, worst_first
+from reports.difference.compare import ChangedValue, DiffSection, direction_of, headline, worst_first
 
 
 @pytest.mark.parametrize(
@@ -19,20 +19,20 @@ from reports.difference.compare import Change, Part, direction_of, headline, wor
     ],
 )
 def test_a_change_is_worse_and_its_opposite_better(part, subject, name, good, bad):
-    assert direction_of(part, Change(subject, name, good, bad)) == "worse"
-    assert direction_of(part, Change(subject, name, bad, good)) == "better"
+    assert direction_of(part, ChangedValue(subject, name, good, bad)) == "worse"
+    assert direction_of(part, ChangedValue(subject, name, bad, good)) == "better"
 
 
 @pytest.mark.parametrize(
     ("part", "change"),
     [
-        ("Versions", Change("pacemaker", "version", "2.1.5", "2.1.6")),
-        ("Configuration", Change("r_ip", "parameter nic", "eth0", "eth1")),
-        ("Findings", Change("notice", "node-shutdown", None, "node02 was shut down")),
-        ("Cluster and nodes", Change("node02", "state", "not known", "offline")),
-        ("Resources", Change("r_ip", "state", "role not known", "Stopped")),
-        ("Placement", Change("r_new", "runs on", None, "node01")),
-        ("Placement", Change("r_ip", "runs on", "node01", "node02")),
+        ("Versions", ChangedValue("pacemaker", "version", "2.1.5", "2.1.6")),
+        ("Configuration", ChangedValue("r_ip", "parameter nic", "eth0", "eth1")),
+        ("Findings", ChangedValue("notice", "node-shutdown", None, "node02 was shut down")),
+        ("Cluster and nodes", ChangedValue("node02", "state", "not known", "offline")),
+        ("Resources", ChangedValue("r_ip", "state", "role not known", "Stopped")),
+        ("Placement", ChangedValue("r_new", "runs on", None, "node01")),
+        ("Placement", ChangedValue("r_ip", "runs on", "node01", "node02")),
     ],
 )
 def test_what_is_neither_is_called_neither(part, change):
@@ -40,30 +40,32 @@ def test_what_is_neither_is_called_neither(part, change):
 
 
 def test_a_new_resource_that_runs_nowhere_is_for_the_worse():
-    assert direction_of("Placement", Change("r_new", "runs on", None, "no node")) == "worse"
-    assert direction_of("Placement", Change("r_old", "runs on", "no node", None)) is None
+    assert direction_of("Placement", ChangedValue("r_new", "runs on", None, "no node")) == "worse"
+    assert direction_of("Placement", ChangedValue("r_old", "runs on", "no node", None)) is None
 
 
 def test_an_outage_makes_the_headline_before_a_warning_and_what_is_worse_before_what_is_better():
-    warning = Part("Findings", (Change("warning", "quorum", None, "Quorum was lost"), Change("error", "x", "y", None)))
-    outage = Part("Placement", (Change("r_ip", "runs on", "node01", "no node"),))
+    warning = DiffSection(
+        "Findings", (ChangedValue("warning", "quorum", None, "Quorum was lost"), ChangedValue("error", "x", "y", None))
+    )
+    outage = DiffSection("Placement", (ChangedValue("r_ip", "runs on", "node01", "no node"),))
     assert headline([warning, outage]) == "r_ip runs nowhere now; before, it ran on node01"
-    new = Part("Placement", (Change("r_new", "runs on", None, "no node"),))
+    new = DiffSection("Placement", (ChangedValue("r_new", "runs on", None, "no node"),))
     assert headline([new]) == "r_new is new, and runs nowhere"
     assert headline([warning]) == "New: Quorum was lost"
-    assert headline([Part("Versions", (Change("crmsh", "version", "4.4", None),))]) is None
+    assert headline([DiffSection("Versions", (ChangedValue("crmsh", "version", "4.4", None),))]) is None
 
 
 def test_the_changes_for_the_worse_come_first():
     moved, back, down = (
-        Change("a", "runs on", "node01", "node02"),
-        Change("b", "runs on", "no node", "node01"),
-        Change("c", "runs on", "node01", "no node"),
+        ChangedValue("a", "runs on", "node01", "node02"),
+        ChangedValue("b", "runs on", "no node", "node01"),
+        ChangedValue("c", "runs on", "node01", "no node"),
     )
     assert worst_first("Placement", [moved, back, down]) == (down, back, moved)
 
 
 def test_a_warning_makes_the_headline_before_an_operation_that_failed_more_often():
-    failed = Part("Failed operations", (Change("r_ip on node02", "start: error", None, "1 time"),))
-    warning = Part("Findings", (Change("warning", "quorum", None, "Quorum was lost"),))
+    failed = DiffSection("Failed operations", (ChangedValue("r_ip on node02", "start: error", None, "1 time"),))
+    warning = DiffSection("Findings", (ChangedValue("warning", "quorum", None, "Quorum was lost"),))
     assert headline([failed, warning]) == "New: Quorum was lost"

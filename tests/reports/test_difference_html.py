@@ -1,16 +1,19 @@
 import re
 
-from reports.difference.compare import Change, Difference, Part, Side
+from reports.difference.compare import ChangedValue, DiffSection, IncidentDiff, Side
 from reports.difference.outputs import render
 from tests.reports.parsed_page import Page
 
 BEFORE, AFTER = Side("monday", "halab", "2026-11-23 02:00:00 UTC"), Side("tuesday", "halab", "2026-11-24 02:00:00 UTC")
-DIFFERENCE = Difference(
+DIFFERENCE = IncidentDiff(
     BEFORE,
     AFTER,
     (
-        Part("Findings", (Change("error", "node-lost", None, "node02 was lost"),)),
-        Part("Versions", (Change("pacemaker", "version", "2.1.5", "2.1.6"), Change("crmsh", "version", "4.4", None))),
+        DiffSection("Findings", (ChangedValue("error", "node-lost", None, "node02 was lost"),)),
+        DiffSection(
+            "Versions",
+            (ChangedValue("pacemaker", "version", "2.1.5", "2.1.6"), ChangedValue("crmsh", "version", "4.4", None)),
+        ),
     ),
     ("Fencing is off",),
     "0.1",

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from reports import json_report
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
 from tests.reports.incidents import NO_ROUTE, START, VERSION, crowded, hostile, incident, nic_none
 
@@ -29,7 +29,7 @@ def event_tuples(events):
 
 
 def test_every_event_stands_in_the_columns_in_the_order_of_the_report(report):
-    data = json.loads(json_report.render(report))["timeline"]
+    data = json.loads(report_json.render(report))["timeline"]
     names = ("node", "kind", "text", "resource", "operation")
     wanted = [(*(row[name] for name in names), row["source"]["file"], row["source"]["line"]) for row in data]
     assert event_tuples(data_of(report)["events-data"]) == wanted
@@ -51,7 +51,7 @@ def test_a_line_in_two_logs_is_told_by_one_of_them():
 
 def test_the_rest_of_the_report_is_there_less_its_timeline():
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
-    assert data_of(report)["report-data"] == json.loads(json_report.render(report)) | {"timeline": None}
+    assert data_of(report)["report-data"] == json.loads(report_json.render(report)) | {"timeline": None}
 
 
 def test_a_short_block_is_readable_and_a_long_one_packed():

@@ -1,8 +1,8 @@
 import pytest
 
-from ha_report.incident.model import Source
-from reports.event_rows import event_table, severity_of, weight_of
-from reports.excerpts import excerpt_of
+from ha_report.incident.model.core import Source
+from reports.content.event_importance import event_table, severity_of, weight_of
+from reports.content.excerpts import excerpt_of
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, START, event, result
 
 

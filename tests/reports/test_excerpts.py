@@ -1,8 +1,8 @@
 from datetime import timedelta
 
-from reports.event_rows import event_table
-from reports.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, key_steps, shortened_story
-from reports.report_data import StoryStep
+from reports.content.event_importance import event_table
+from reports.content.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, key_steps, shortened_story
+from reports.content.report_data import StoryStep
 from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
 

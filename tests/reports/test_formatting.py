@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ha_report.times import utc
-from reports.formatting import (
+from reports.text.formatting import (
     clock_text,
     common_day,
     count_text,

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.finding import Claim, Depth
-from ha_report.incident.history.listing import Members, NodeOutage
+from ha_report.incident.history.final_status import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot
+from ha_report.incident.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
+from ha_report.incident.results.finding import Claim, Depth
 from ha_report.translation import Phrase
-from reports.answer import answer_of
-from reports.build_report import build_report
-from reports.no_failure import counted_failures, coverage
+from reports.content.build_report import build_report
+from reports.summary.healthy_headline import counted_failures, coverage
+from reports.summary.state_lines import answer_of
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,

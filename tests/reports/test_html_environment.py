@@ -7,7 +7,7 @@ import pytest
 
 from ha_report.translation import Phrase
 from reports.html.environment import environment
-from reports.language import language_of
+from reports.text.language import language_of
 
 
 @pytest.fixture

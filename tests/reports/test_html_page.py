@@ -7,11 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.model import InputFile, Source
-from reports.build_report import build_report
+from ha_report.incident.model.core import InputFile, Source
+from reports.content.build_report import build_report
+from reports.content.report_data import ConfigurationRow
 from reports.html.markup import breakable, marked, message, prose, time_element
 from reports.html.page import SCRIPTS, STYLES, render
-from reports.report_data import Setting
 from tests.reports.incidents import (
     BEGIN,
     FAILED_START,
@@ -172,7 +172,7 @@ def test_what_happened_is_told_in_sentences():
 
 def test_a_setting_that_a_finding_quotes_is_marked_and_leads_there():
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
-    quoted = Setting("parameter", "r_ip", "ip", "192.168.200.50", Source("node01/cib.xml", 21))
+    quoted = ConfigurationRow("parameter", "r_ip", "ip", "192.168.200.50", Source("node01/cib.xml", 21))
     html = render(replace(report, settings=(quoted, quoted._replace(source=Source("node01/cib.xml", 3)))))
     assert html.count('href="#finding-1"><span aria-hidden="true">▲') == 1
 

@@ -3,8 +3,8 @@ import json
 import jsonschema
 import pytest
 
-from reports.build_report import build_report
-from reports.json_report import render
+from reports.content.build_report import build_report
+from reports.exports.report_json import render
 from tests.reports.incidents import HOSTILE, NO_ROUTE, START, VERSION, hostile, incident, nic_none
 from tests.reports.schema import CLOSED, PUBLISHED
 

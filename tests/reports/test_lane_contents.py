@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.model import NodeState, ResourceState, Source
-from reports.report_data import Bar, Mark
-from reports.timeline.affected import with_members
+from ha_report.incident.model.core import NodeState, ResourceState, Source
+from reports.content.report_data import Bar, Mark
+from reports.timeline.affected_lanes import with_members
 from reports.timeline.build_timeline import merge_bars
 from reports.timeline.marks import MOST_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
 from reports.timeline.node_lanes import missing_lines, node_bars, node_spans

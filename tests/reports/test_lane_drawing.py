@@ -2,12 +2,12 @@
 
 import pytest
 
-from ha_report.incident.model import Evidence
-from reports import mermaid_gantt
-from reports.language import ENGLISH
-from reports.report_data import Bar, Density, Lane, Mark, Timeline
+from ha_report.incident.model.core import Evidence
+from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
+from reports.markdown import mermaid_gantt
+from reports.text.language import ENGLISH
 from reports.timeline import terminal_plot
-from reports.timeline.affected import fold_quiet, is_quiet
+from reports.timeline.affected_lanes import fold_quiet, is_quiet
 from reports.timeline.layout import TimelineLayout, count_width, duration_text, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timelines import bar, second

@@ -12,11 +12,12 @@ from babel.messages.pofile import read_po
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_incident
-from reports import json_report, markdown
-from reports import terminal as text
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from reports.html import page as html
-from reports.language import LANGUAGES, language_of
+from reports.markdown import ticket
+from reports.terminal import full_view as text
+from reports.text.language import LANGUAGES, language_of
 from tests.reports.conftest import SAMPLES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 from tests.reports.parsed_page import Page
@@ -132,9 +133,9 @@ def test_all_that_a_rule_says_can_be_said_in_another_language(path):
 
 
 def test_a_sentence_that_is_no_phrase_is_found(tmp_path):
-    path = tmp_path / "rule.py"
+    path = tmp_path / "rule_definition.py"
     path.write_text('Why(title="It failed", cause=Phrase("It is gone"), remedy=(Phrase("Do this:"), "$ crm_mon -1"))')
-    assert list(unspoken(path)) == ["rule.py:1"]
+    assert list(unspoken(path)) == ["rule_definition.py:1"]
 
 
 @pytest.fixture(scope="module", params=demo.SAMPLES)
@@ -155,16 +156,16 @@ def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report,
 
 
 def test_the_page_the_markdown_and_the_terminal_speak_japanese_and_the_json_english(report):
-    before = json_report.render(report)
+    before = report_json.render(report)
     page = Page(html.render(report, "ja"))
     assert [attrs["lang"] for attrs in page.of("html")] == ["ja"]
     for output in (
         page.texts["h1"],
-        markdown.render(report, "ja"),
+        ticket.render(report, "ja"),
         "\n".join(text.lines(report, colour=False, language="ja")),
     ):
         assert re.search("[ぁ-ん]", output)
-    assert json_report.render(report) == before
+    assert report_json.render(report) == before
     assert not re.search("[ぁ-ん]", before)
 
 
@@ -173,7 +174,7 @@ def test_the_commands_are_the_same_in_every_language():
     command = "crm_resource --cleanup --resource r_ip --node node02"
     for language in LANGUAGES:
         assert f"<code>{command}</code>" in re.sub("</?span.*?>", "", html.render(report, language))
-        assert command in markdown.render(report, language)
+        assert command in ticket.render(report, language)
 
 
 def test_what_only_english_has_is_marked_as_english():
@@ -187,7 +188,7 @@ def test_every_incident_can_be_told_in_japanese(name):
     report = build_report(*SAMPLES[name](), version=VERSION)
     page = Page(html.render(report, "ja"))
     assert (page.unbalanced, page.stack) == ([], [])
-    assert markdown.render(report, "ja")
+    assert ticket.render(report, "ja")
     assert all("\x1b" not in line for line in text.lines(report, colour=False, language="ja"))
 
 

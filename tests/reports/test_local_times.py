@@ -7,12 +7,14 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.phrases import clock, date_and_clock
+from ha_report.incident.wording.phrases import clock, date_and_clock
 from ha_report.translation import Phrase, with_words
-from reports import json_report, markdown, terminal
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from reports.html.markup import phrase
 from reports.html.page import render
+from reports.markdown import ticket
+from reports.terminal import full_view
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none
 
 TOKYO = timezone(timedelta(hours=9))
@@ -26,7 +28,7 @@ def report():
 
 @pytest.mark.parametrize(
     "shown",
-    [markdown.render, lambda report: "\n".join(terminal.lines(report, colour=False)), render],
+    [ticket.render, lambda report: "\n".join(full_view.lines(report, colour=False)), render],
     ids=["markdown", "terminal", "page"],
 )
 def test_headline_story_and_answer_have_the_time_of_the_logs(report, shown):
@@ -38,7 +40,7 @@ def test_headline_story_and_answer_have_the_time_of_the_logs(report, shown):
 
 
 def test_report_json_stays_in_utc(report):
-    made = json.loads(json_report.render(report))
+    made = json.loads(report_json.render(report))
     assert made["findings"][0]["title"] == "r_ip failed at 02:01:00"
     assert made["window"]["from"] == "2026-11-23T02:01:26+00:00"
 

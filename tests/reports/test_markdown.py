@@ -6,12 +6,12 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
 from ha_report.reading import read_incident
-from reports.build_report import build_report
-from reports.language import ENGLISH
-from reports.markdown import LONGEST, finding_lines, render
-from reports.markdown_text import code, code_in_cell, escaped, row
+from reports.content.build_report import build_report
+from reports.markdown.escaping import code, code_in_cell, escaped, row
+from reports.markdown.ticket import LONGEST, finding_lines, render
+from reports.text.language import ENGLISH
 from tests.reports.incidents import NO_ROUTE, VERSION, hostile, hostile_finding, large_cluster, log, nic_none, repeating
 
 

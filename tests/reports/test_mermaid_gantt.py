@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from reports.language import LANGUAGES, language_of
-from reports.mermaid_gantt import gantt, tick_interval
-from reports.report_data import Bar, Lane, Mark
+from reports.content.report_data import Bar, Lane, Mark
+from reports.markdown.mermaid_gantt import gantt, tick_interval
+from reports.text.language import LANGUAGES, language_of
 
 BEGIN = datetime(2026, 11, 23, 1, tzinfo=timezone.utc)
 TIME = r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}"

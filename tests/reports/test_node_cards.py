@@ -1,7 +1,7 @@
-from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
-from reports.build_report import build_report
-from reports.build_summary import group_failures
-from reports.node_cards import node_cards
+from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot, Source
+from reports.content.build_report import build_report
+from reports.content.node_cards import node_cards
+from reports.summary.build_summary import group_failures
 from tests.reports.incidents import FAILED_START, VERSION, incident, log
 
 

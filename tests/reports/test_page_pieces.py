@@ -6,17 +6,17 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
-from reports.build_report import build_report
-from reports.formatting import common_folder
+from reports.content.build_report import build_report
+from reports.content.report_data import ConfigurationRow
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import marked, message, phrase, prose, time_element
 from reports.html.page import node_colour, nodes_of, render, risky_settings
-from reports.language import language_of
-from reports.report_data import Setting
+from reports.text.formatting import common_folder
+from reports.text.language import language_of
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, incident, nic_none
 from tests.reports.page_text import tree_of
 
@@ -82,7 +82,9 @@ def test_only_a_status_shows_where_a_resource_runs_now():
 
 
 def test_the_settings_that_a_finding_quotes_lead_to_it():
-    settings = tuple(Setting("parameter", "r_ip", "ip", "", Source("node01/cib.xml", line)) for line in (20, 21))
+    settings = tuple(
+        ConfigurationRow("parameter", "r_ip", "ip", "", Source("node01/cib.xml", line)) for line in (20, 21)
+    )
     report = replace(report_of(nic_none(), NO_ROUTE), settings=settings)
     assert risky_settings(report) == {Source("node01/cib.xml", 21): NO_ROUTE}
 

@@ -7,15 +7,16 @@ import jsonschema
 import pytest
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.incident.changes.change import TICKET, Change
-from ha_report.incident.finding import Aspect, Claim, Part, Topic
-from ha_report.incident.model import Evidence, Source
-from ha_report.incident.node_differences import MISSING, Difference, Value
-from reports import json_report, markdown
-from reports.build_report import build_report
-from reports.event_rows import change_rows
+from ha_report.incident.changes.model import TICKET, Change
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.nodes.node_differences import MISSING, NodeDifference, NodeValue
+from ha_report.incident.results.finding import Aspect, Claim, Part, Topic
+from reports.content.build_report import build_report
+from reports.content.event_importance import change_rows
+from reports.exports import report_json
 from reports.html import page
 from reports.html.embedded_data import event_columns
+from reports.markdown import ticket
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, nic_none
 from tests.reports.page_text import tree_of
 from tests.reports.schema import CLOSED
@@ -46,8 +47,11 @@ LABELS = [
     "Impact",
     "What it means",
 ]
-DIFFERENCE = Difference(
-    "host name", "db.example", (Value("node01", "192.0.2.7", Source(*HOSTS[:2])), Value("node02", MISSING, None)), True
+DIFFERENCE = NodeDifference(
+    "host name",
+    "db.example",
+    (NodeValue("node01", "192.0.2.7", Source(*HOSTS[:2])), NodeValue("node02", MISSING, None)),
+    True,
 )
 BUG = NO_ROUTE._replace(
     title="corosync has a known bug",
@@ -85,7 +89,7 @@ def test_the_proof_on_the_page_is_the_deciding_line(tree):
 
 
 def test_the_markdown_has_the_same_parts_and_begins_its_proof_with_the_same_line(report):
-    text = markdown.render(report)
+    text = ticket.render(report)
     assert [label for label in LABELS if f"**{label}:**" in text] == LABELS
     assert "\n> \\<b\\> is no host\n" in text
     assert "**Proof**\n\n```text\nnode02/syslog:7\n" in text
@@ -93,11 +97,11 @@ def test_the_markdown_has_the_same_parts_and_begins_its_proof_with_the_same_line
 
 def test_a_command_with_a_placeholder_is_marked_on_the_page_and_a_comment_in_markdown(report, tree):
     assert text_of(tree.find(".//div[@class='command unfilled']//var")) == "ADDRESS"
-    assert "```sh\n# ip address add ADDRESS dev eth1\n" in markdown.render(report)
+    assert "```sh\n# ip address add ADDRESS dev eth1\n" in ticket.render(report)
 
 
 def test_the_json_has_parts_and_differences_and_is_valid_without_them(report):
-    content = json.loads(json_report.render(report))
+    content = json.loads(report_json.render(report))
     jsonschema.validate(content, CLOSED)
     finding = content["findings"][0]
     assert (finding["title"], finding["cause"]) == (FINDING.title, FINDING.cause)
@@ -114,14 +118,14 @@ def test_what_differs_is_a_table_with_a_column_for_each_node(report, tree):
         ("node01", "192.0.2.7"),
         ("node02", "missing"),
     ]
-    assert "| **db.example** | name in /etc/hosts | 192.0.2.7 | missing |" in markdown.render(report)
+    assert "| **db.example** | name in /etc/hosts | 192.0.2.7 | missing |" in ticket.render(report)
 
 
 def test_only_a_bug_with_signs_is_a_finding_and_no_bug_shows_its_internal_number(report, tree):
     findings = tree.find(".//section[@id='findings']")
     assert ["shows here" in text_of(heading) for heading in findings.iter("h3")] == [True]
     assert "corosync has a known bug" in text_of(findings.find(".//details[@id='bugs']"))
-    assert "K-31" not in text_of(findings) + markdown.render(report)
+    assert "K-31" not in text_of(findings) + ticket.render(report)
 
 
 def test_the_search_has_the_quoted_lines_that_are_no_events_and_the_downloads_do_not(report):

@@ -8,11 +8,11 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.finding import Claim
-from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.results.finding import Claim
 from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from reports.postmortem.as_markdown import render
 from reports.postmortem.build_postmortem import MOST_LINES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet

@@ -5,9 +5,9 @@ import gzip
 import pytest
 
 from ha_report.incident.lines.quotes import Places, Quotes
-from ha_report.incident.model import Evidence, InputFile
-from reports import context_lines
-from reports.context_lines import LONGEST_NEIGHBOUR, MOST_LINES, line_contexts
+from ha_report.incident.model.core import Evidence, InputFile
+from reports.content import context_lines
+from reports.content.context_lines import LONGEST_NEIGHBOUR, MOST_LINES, line_contexts
 from tests.reports.incidents import BEGIN_US, event, incident
 
 LOGS = {

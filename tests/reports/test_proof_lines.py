@@ -4,14 +4,14 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.explained_finding import with_clue
-from ha_report.incident.finding import Aspect, Claim, Part, Topic
-from ha_report.incident.model import Evidence
+from ha_report.diagnosis.findings.from_explanation import with_clue
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Claim, Part, Topic
 from ha_report.reading import read_incident
 from ha_report.translation import Phrase
-from reports.build_report import build_report
-from reports.finding_parts import LONGEST_TITLE, labelled_parts, short_title
-from reports.language import language_of
+from reports.content.build_report import build_report
+from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
+from reports.text.language import language_of
 from tests.reports.incidents import NO_ROUTE, VERSION, incident
 
 LOG = """\

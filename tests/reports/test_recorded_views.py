@@ -9,10 +9,11 @@ import sys
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
-from reports import markdown, terminal
-from reports.build_report import build_report
+from ha_report.diagnosis.why.placement_answers import answers_of
+from reports.content.build_report import build_report
 from reports.html import page
+from reports.markdown import ticket
+from reports.terminal import full_view
 from tests.reports.page_text import of_class, text_lines, timeline_lines, tree_of
 from tests.rules.incidents import DATA, copied, incident_of
 
@@ -54,8 +55,8 @@ def written(name):
         report = build_report(incident, findings_of(incident), version="VERSION", answers=answers_of(incident))
     tree = tree_of(page.render(report))
     views = {
-        "terminal": terminal.lines(report, colour=False),
-        "report.md": markdown.render(report).splitlines(),
+        "terminal": full_view.lines(report, colour=False),
+        "report.md": ticket.render(report).splitlines(),
         "page": text_lines(tree, LONG_PARTS),
         "timeline": timelines(tree),
     }

@@ -6,10 +6,10 @@ import pytest
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.findings.remedy_steps import PLACEHOLDERS, RemedyStep, all_steps, remedy_steps, sections
 from reports.html.page import render
-from reports.language import language_of
-from reports.remedy_steps import PLACEHOLDERS, RemedyStep, all_steps, remedy_steps, sections
+from reports.text.language import language_of
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
 
 NODES = ("node01", "node02")

@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from ha_report.errors import DestinationInTheWay, UserError
-from reports import csv_report, write_report
-from reports.build_report import build_report
+from reports import write_report
+from reports.content.build_report import build_report
+from reports.exports import events_csv
 from reports.html import page
 from reports.report_folder import NAMES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
@@ -133,7 +134,7 @@ def test_a_parent_where_nothing_can_be_made_is_an_error_that_says_so():
 
 
 @pytest.mark.parametrize("error", [RuntimeError, KeyboardInterrupt, OSError])
-@pytest.mark.parametrize("module", [page, csv_report], ids=["html", "csv_report"])
+@pytest.mark.parametrize("module", [page, events_csv], ids=["html", "csv_report"])
 @pytest.mark.parametrize("existing", ["new", "empty", "report"])
 def test_nothing_half_written_stays_behind(tmp_path, monkeypatch, error, module, existing):
     dest = tmp_path / "deep" / "report"

@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 
 from ha_report.errors import UserError
-from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
-from reports.csv_report import quoted
-from reports.event_rows import event_table
-from reports.excerpts import excerpt_of, important_steps
-from reports.formatting import iso_time, result_text, window_text
-from reports.node_cards import counts_by_node, counts_by_resource, last_status_files, node_cards
-from reports.report_data import StoryStep
+from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot
+from reports.content.event_importance import event_table
+from reports.content.excerpts import excerpt_of, important_steps
+from reports.content.node_cards import counts_by_node, counts_by_resource, last_status_files, node_cards
+from reports.content.report_data import StoryStep
+from reports.exports.events_csv import quoted
 from reports.report_folder import cannot_write, check_destination
+from reports.text.formatting import iso_time, result_text, window_text
 from tests.reports.incidents import BEGIN, FAILED_START, event, incident, log, result
 from tests.reports.timelines import second
 

@@ -2,10 +2,10 @@ import re
 
 import pytest
 
-from reports.build_report import build_report
-from reports.formatting import common_folder
+from reports.content.build_report import build_report
 from reports.html.markup import path_printer
 from reports.html.page import render
+from reports.text.formatting import common_folder
 from tests.reports.incidents import VERSION
 from tests.rules.incidents import incident_of
 

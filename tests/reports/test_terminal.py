@@ -1,10 +1,10 @@
 import re
 import unicodedata
 
-from ha_report.incident.model import FailCount, NodeState
-from reports.build_report import build_for_terminal, build_report
-from reports.terminal import lines
-from reports.terminal_style import WIDTH
+from ha_report.incident.model.core import FailCount, NodeState
+from reports.content.build_report import build_for_terminal, build_report
+from reports.terminal.full_view import lines
+from reports.terminal.style import WIDTH
 from tests.reports.incidents import NO_ROUTE, VERSION, event, incident, nic_none, quiet, repeating
 
 

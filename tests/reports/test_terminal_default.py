@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.incident.finding import Aspect, Claim, Part, Topic
-from ha_report.incident.model import Evidence, InputFile
-from reports import terminal_default
-from reports.build_report import build_without_timeline
-from reports.terminal_style import Terminal
+from ha_report.incident.model.core import Evidence, InputFile
+from ha_report.incident.results.finding import Aspect, Claim, Part, Topic
+from reports.content.build_report import build_without_timeline
+from reports.terminal import default_view
+from reports.terminal.style import Terminal
 from tests.reports.incidents import NO_ROUTE, VERSION, incident, nic_none
 
 WORDS = "could not bind the socket"
@@ -22,7 +22,7 @@ FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(LINE,))
 
 def shown(*findings, made=None):
     report = build_without_timeline(made or nic_none(), findings, version=VERSION)
-    return "\n".join(terminal_default.lines(report, Terminal()))
+    return "\n".join(default_view.lines(report, Terminal()))
 
 
 @pytest.mark.parametrize("title", ["shop could not start", f"shop could not start: {WORDS}"])

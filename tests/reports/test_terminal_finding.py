@@ -6,12 +6,12 @@ import subprocess
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.model import Evidence
-from reports import terminal, terminal_brief
-from reports.build_report import build_report
-from reports.language import language_of
-from reports.terminal_style import Terminal, columns
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Part
+from reports.content.build_report import build_report
+from reports.terminal import brief_view, full_view
+from reports.terminal.style import Terminal, columns
+from reports.text.language import language_of
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 
 WORDS = 'could not translate host name "db.example.org"'
@@ -35,11 +35,11 @@ def report_of(**changes):
 
 
 def shown(*, colour=False, **changes):
-    return "\n".join(terminal.lines(report_of(**changes), colour=colour))
+    return "\n".join(full_view.lines(report_of(**changes), colour=colour))
 
 
 def brief(**changes):
-    return "\n".join(terminal_brief.lines(report_of(**changes), Terminal()))
+    return "\n".join(brief_view.lines(report_of(**changes), Terminal()))
 
 
 def rows(lines, width=80):
@@ -87,22 +87,22 @@ def test_commands_for_two_shells_are_alternatives():
 
 @pytest.mark.parametrize("width", [40, 132])
 def test_text_and_plot_have_the_width_of_the_terminal(width):
-    lines = [line for line in terminal.lines(report_of(), colour=False, width=width) if "$ " not in line]
+    lines = [line for line in full_view.lines(report_of(), colour=False, width=width) if "$ " not in line]
     assert max(map(len, lines)) <= width
     assert [len(line) for line in lines if line.startswith("  r_ip   ")] == [width - 2]
 
 
 @pytest.mark.parametrize(("language", "width"), [("en", 80), ("ja", 80), ("en", 40)])
 def test_the_brief_answer_fits_one_screen(report, language, width):
-    lines = terminal_brief.lines(report, Terminal(say=language_of(language), width=width))
-    assert 0 < rows(lines, width) <= terminal_brief.ROWS
+    lines = brief_view.lines(report, Terminal(say=language_of(language), width=width))
+    assert 0 < rows(lines, width) <= brief_view.ROWS
     assert all("\x1b" not in line for line in lines)
 
 
 def test_a_long_explanation_leaves_room_for_the_command_with_its_node_and_effect():
     parts = (Part(Aspect.CAUSE, LONG), *PARTS[1:])
     text = brief(parts=parts, remedy=("Restart it:", Command("systemctl restart db", "interrupts", "node02")))
-    assert rows(text.splitlines()) <= terminal_brief.ROWS
+    assert rows(text.splitlines()) <= brief_view.ROWS
     assert WORDS in text
     assert "on node02, interrupts a service:\n     $ systemctl restart db\n" in text
 
@@ -117,5 +117,5 @@ def test_the_brief_answer_marks_the_verification_and_names_another_error():
     other = NO_ROUTE._replace(title="db could not start", resource="db")
     report = build_report(nic_none(), [NO_ROUTE._replace(verify=("Ping it.",)), other], version=VERSION)
     assert "\nVerify\n  2. Ping it.\nAlso found: db could not start\n" in "\n".join(
-        terminal_brief.lines(report, Terminal())
+        brief_view.lines(report, Terminal())
     )

@@ -1,9 +1,9 @@
 from datetime import timedelta
 
-from ha_report.incident.model import NodeState
-from reports.build_report import build_report
-from reports.terminal import lines
-from reports.terminal_style import WIDTH
+from ha_report.incident.model.core import NodeState
+from reports.content.build_report import build_report
+from reports.terminal.full_view import lines
+from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot
 from tests.reports.incidents import NO_ROUTE, VERSION, event, incident, nic_none, quiet, result
 from tests.reports.long_incidents import months

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from reports.terminal_style import NOT_FIRST, columns, padded, wrapped
+from reports.terminal.style import NOT_FIRST, columns, padded, wrapped
 
 TEXT = (
     "node02 で r_ip を起動できませんでした: node02 に 192.168.200.0/24 のインターフェースがありません (nic も未設定)。"

@@ -6,14 +6,15 @@ from datetime import timedelta, timezone
 import pytest
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.incident.model import InputFile, NodeState, ResourceState
-from reports import markdown, terminal
-from reports.build_report import build_report
-from reports.language import ENGLISH
-from reports.markdown_finding import new_sentences
-from reports.markdown_text import Section, fenced, shortened
-from reports.remedy_steps import all_steps, remedy_steps
-from reports.terminal_style import wrapped
+from ha_report.incident.model.core import InputFile, NodeState, ResourceState
+from reports.content.build_report import build_report
+from reports.findings.remedy_steps import all_steps, remedy_steps
+from reports.markdown import ticket
+from reports.markdown.escaping import MarkdownSection, fenced, shortened
+from reports.markdown.finding import new_sentences
+from reports.terminal import full_view
+from reports.terminal.style import wrapped
+from reports.text.language import ENGLISH
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, event, incident, log, nic_none, of_rule
 
 
@@ -22,7 +23,7 @@ def report_of(made, *findings):
 
 
 def printed(made, *findings, colour=False):
-    return terminal.lines(report_of(made, *findings), colour=colour)
+    return full_view.lines(report_of(made, *findings), colour=colour)
 
 
 def section(title, made, *findings):
@@ -50,7 +51,7 @@ def test_a_failure_on_an_unknown_node_says_so():
         "  no time  r_ip start on unknown node",
         "  no time  r_ip start on node02",
     ]
-    rows = [line for line in markdown.render(report_of(made)).splitlines() if line.startswith("| no time")]
+    rows = [line for line in ticket.render(report_of(made)).splitlines() if line.startswith("| no time")]
     assert [row.split(" | ")[1] for row in rows] == ["unknown", "node02"]
 
 
@@ -99,7 +100,7 @@ def test_a_line_ends_where_its_language_allows(text, expected):
 
 
 def test_a_fold_has_as_many_pieces_as_there_is_room_for():
-    fold = Section("Files", ["x" * 50] * 9, is_folded=True)
+    fold = MarkdownSection("Files", ["x" * 50] * 9, is_folded=True)
     for room in range(600):
         assert len(fold.within(room, ENGLISH)) <= room
     assert fold.within(20, ENGLISH) == ""

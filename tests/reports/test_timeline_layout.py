@@ -3,10 +3,10 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
-from reports.build_report import build_report
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from reports.content.build_report import build_report
+from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
-from reports.report_data import Bar, Lane, Mark
 from reports.timeline.layout import TimelineLayout, duration_text, ticks
 from reports.timeline.marks import GRAVITY
 from tests.incident.told_facts import NO_FACTS

@@ -6,12 +6,12 @@ import re
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.bounds import at
-from ha_report.incident.model import NodeState, ResourceState, Snapshot
+from ha_report.incident.history.time_bounds import at
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incident.wording.times import for_how_long, since_all
 from ha_report.times import SECOND
-from reports import json_report, json_verdict
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.exports import report_json, verdict_json
 from reports.html.page import render
 from tests.reports.incidents import VERSION, event, incident
 from tests.reports.timelines import node, start, stop
@@ -47,7 +47,7 @@ def test_the_label_of_an_outage_has_the_bounds_of_its_fact():
 
 def test_the_verdict_names_the_facts_of_its_summary():
     report = report_of(start(0, "node01"), stop(10, "node01"), **status())
-    assert "down-1" in json.loads(json_verdict.render(report))["summary_facts"]
+    assert "down-1" in json.loads(verdict_json.render(report))["summary_facts"]
 
 
 @pytest.mark.parametrize(("later", "is_range"), [(21, False), (26, True)])
@@ -63,5 +63,5 @@ def test_a_list_is_not_dated_by_its_last_member():
 
 def test_a_title_on_an_offline_node_names_its_absence():
     report = report_of(**status())
-    facts = {finding["title"]: finding["facts"] for finding in json_report.without_events(report)["findings"]}
+    facts = {finding["title"]: finding["facts"] for finding in report_json.without_events(report)["findings"]}
     assert facts["node02 is offline"] == ["absent-1"]

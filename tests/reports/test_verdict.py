@@ -2,12 +2,12 @@ import dataclasses
 
 import pytest
 
-from ha_report.incident.configuration import Configuration, ConfiguredResource
-from ha_report.incident.finding import Claim, Depth, Topic
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from reports import terminal
-from reports.build_report import build_report
+from ha_report.incident.model.configuration import Configuration, ConfiguredResource
+from ha_report.incident.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
+from ha_report.incident.results.finding import Claim, Depth, Topic
+from reports.content.build_report import build_report
+from reports.terminal import full_view
 from tests.reports.incidents import (
     FAILED_START,
     NO_ROUTE,
@@ -123,7 +123,7 @@ def test_files_without_a_word_of_a_cluster_are_no_good_news():
 
 
 def shown(read):
-    return "\n".join(terminal.lines(build_report(read, [], version=VERSION), colour=False))
+    return "\n".join(full_view.lines(build_report(read, [], version=VERSION), colour=False))
 
 
 def test_nothing_read_is_no_good_news_either():

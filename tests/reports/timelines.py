@@ -2,8 +2,8 @@
 
 from datetime import timedelta
 
-from reports.build_report import build_report
-from reports.report_data import Bar
+from reports.content.build_report import build_report
+from reports.content.report_data import Bar
 from tests.reports.incidents import BEGIN, VERSION, event, result
 
 

@@ -9,7 +9,7 @@ import pytest
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from tests.rules.clusters import OPERATIONS, RESOURCES, incident_with
 from tests.rules.incidents import DATA, copied, diagnosed, incident_of
 

@@ -8,7 +8,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import networking, services, storage, system, virtual_machines
-from reports.remedy_steps import remedy_steps
+from reports.findings.remedy_steps import remedy_steps
 from tests.rules.clusters import RESOURCES, incident_with
 from tests.rules.incidents import diagnosed, incident_of
 from tests.rules.safe_commands import DESTROYS

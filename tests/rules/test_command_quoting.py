@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.incident.configuration import StackFacts
 from ha_report.incident.incident import FileFacts
+from ha_report.incident.model.configuration import StackFacts
 from tests.rules.clusters import CALLS, HERE, RESOURCES, incident_with
 from tests.rules.test_commands import fixed_commands
 

@@ -4,8 +4,8 @@ import shlex
 
 import pytest
 
-from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Finding, Part
 from tests.rules.conclusions import differences, parsed, written
 from tests.rules.small_cases import FOLDERS, NAMES, expected_of, expected_of_folders, findings_on
 

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.knowledge.base import daemon_symptoms, symptoms
-from reports.verdict import finding_verdict
+from reports.summary.headline import finding_verdict
 from tests.rules.incidents import diagnosed
 from tests.rules.small_cases import NAMES, findings_on
 

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.knowledge.base import daemon_symptoms
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from tests.rules.incidents import diagnosed
 
 ROWS = daemon_symptoms()

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.incident.finding import Aspect
-from ha_report.incident.typing_errors import similar_names
+from ha_report.incident.cluster_config.typos import similar_names
+from ha_report.incident.results.finding import Aspect
 from tests.rules.incidents import diagnosed
 from tests.rules.two_nodes import (
     HOSTS,

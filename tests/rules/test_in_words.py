@@ -1,4 +1,4 @@
-from ha_report.diagnosis.in_words import cause_in_words
+from ha_report.diagnosis.rule_summaries import cause_in_words
 
 
 def test_a_cause_is_named_as_it_is_true_for_all_clusters():

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.incident.finding import Aspect
+from ha_report.incident.results.finding import Aspect
 from tests.rules.incidents import diagnosed
 
 CASES = Path(__file__).parents[1] / "data" / "rules"

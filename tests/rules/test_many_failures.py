@@ -9,13 +9,13 @@ from dataclasses import replace
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import multi_node_resources, parents_of
+from ha_report.incident.cluster_config.lookups import multi_node_resources, parents_of
 from ha_report.incident.incident import FileFacts
-from reports import json_report
-from reports.build_report import build_report
+from ha_report.incident.model.configuration import Configuration
+from reports.content.build_report import build_report
+from reports.exports import report_json
 from reports.html import page
-from reports.language import ENGLISH
+from reports.text.language import ENGLISH
 from tests.parsers.logs.generated_logs import generator
 from tests.rules.incidents import incident_of
 
@@ -74,7 +74,7 @@ def walks_of_a_report(folder, failures):
         for name in ("failure_groups", "findings", "fail_counts"):
             report = replace(report, **{name: walked(tuple, f"{name} shown", getattr(report, name), walks)})
         page.render(report)
-        "".join(json_report.json_parts(report))
+        "".join(report_json.json_parts(report))
     return walks
 
 

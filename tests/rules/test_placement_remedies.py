@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.advice import QUORUM
-from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
+from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.placement.reasons.reason import Reason
 from tests.rules.clusters import incident_with
 from tests.rules.incidents import incident_of

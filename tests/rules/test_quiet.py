@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from ha_report.incident.history.stays import placement
-from ha_report.incident.story.steps import steps
+from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.story.build_story import steps
 from tests.conftest import SHARED
 from tests.rules.incidents import DATA, copied, diagnosed_copy, errors, incident_of
 

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.incident.history.service_state import service_state
-from reports.verdict import verdict_of
+from reports.summary.headline import verdict_of
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case

@@ -3,9 +3,9 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.investigation.faults.start import start_faults
-from ha_report.incident.history.stays import stays_of
-from ha_report.incident.model import OcfRc
+from ha_report.diagnosis.investigation.faults.can_start import start_faults
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.model.core import OcfRc
 from ha_report.times import utc
 from tests.rules.two_nodes import paths
 from tests.rules.two_units import (

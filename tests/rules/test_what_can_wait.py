@@ -3,9 +3,10 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from reports import markdown, terminal
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from reports.html.page import render
+from reports.markdown import ticket
+from reports.terminal import full_view
 from tests.rules.incidents import SYMPTOMS, copied, diagnosed, incident_of
 
 HELD = SYMPTOMS / "httpd-port-taken" / "positive-holder"
@@ -98,7 +99,7 @@ def test_a_healthy_cluster_with_a_node_in_standby_is_reminded_of_it(tmp_path, no
     report = report_on(folder)
     assert report.verdict.is_healthy
     assert report.answer[0].whole == ("Nothing is down" if reminder else "Nothing is down, nothing to do")
-    for text in (render(report), markdown.render(report), "\n".join(terminal.lines(report, colour=False))):
+    for text in (render(report), ticket.render(report), "\n".join(full_view.lines(report, colour=False))):
         assert ("pcs node unstandby node01" in text) == (reminder is not None)
     if reminder:
         assert report.verdict.reminder.remedy[0].startswith(reminder)

@@ -1,7 +1,7 @@
 """A resource of an unknown agent that ran on node01 and fails on node02, with the files of both."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.node_differences import differences_of
+from ha_report.incident.nodes.node_differences import differences_of
 from tests.rules.incidents import incident_of
 from tests.rules.safe_commands import harms_of
 

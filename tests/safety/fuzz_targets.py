@@ -19,7 +19,7 @@ from datetime import timezone
 from functools import wraps
 from pathlib import Path
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive
 from collectors.archives.unpack import unpack
 from collectors.node import stream
@@ -27,11 +27,11 @@ from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.files import bundle
-from ha_report.files.compression import DAMAGE, Contents, compression_of, opened
+from ha_report.files import bundle_format
+from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of, opened
 from ha_report.files.zstandard import zstd
 from ha_report.incident.incident import Window
-from ha_report.incident.model import InputFile
+from ha_report.incident.model.core import InputFile
 from ha_report.knowledge.base import patterns
 from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot
@@ -43,18 +43,20 @@ from parsers.logs.scan import blocks_of
 from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
 from parsers.logs.years import quoted_year, years_of
 from parsers.read import ReadOptions, read
-from parsers.readers import READERS, reader_of
+from parsers.readers_by_format import READERS, reader_of
 from parsers.recognise import is_binary, is_json, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.text import xml_tree
 from parsers.text.dates import latest_date, utc_offset
-from reports import csv_report, json_report, markdown, terminal
-from reports.build_report import build_report
+from reports.content.build_report import build_report
+from reports.content.event_importance import by_column
 from reports.difference import outputs as difference_outputs
 from reports.difference.compare import compare
-from reports.event_rows import by_column
+from reports.exports import events_csv, report_json
 from reports.html import page
+from reports.markdown import ticket
+from reports.terminal import full_view
 
 sys.path.insert(0, str(Path(__file__).parent))
 
@@ -135,7 +137,7 @@ def packed(data):
     stream_of = io.BytesIO(mangled(chance, chance.choice(PACKERS)(data), seeds()))
     kind = compression_of(stream_of.getvalue())
     try:
-        with Contents(stream_of, kind, fast=chance.random() < 0.5) if kind else stream_of as plain:
+        with DecompressedStream(stream_of, kind, fast=chance.random() < 0.5) if kind else stream_of as plain:
             while plain.read(1 << 16):
                 pass
     except DAMAGE:
@@ -157,7 +159,7 @@ def archive(data, folder):
         whole = mangled(chance, chance.choice(PACKERS)(whole), [data])
     is_archive(whole[: 1 << 20])
     (folder / "archive").write_bytes(whole)
-    unpack(folder / "archive", folder / "into", Limits(total_bytes=1 << 24))
+    unpack(folder / "archive", folder / "into", UnpackLimits(total_bytes=1 << 24))
     for path in (folder / "into").rglob("*"):
         assert path.resolve().is_relative_to((folder / "into").resolve())
 
@@ -172,7 +174,7 @@ def bundle_opener(data, folder):
         part = mangled(chance, data, [data]) if chance.random() < 0.5 else chance.choice(seeds())
         path.write_bytes(chance.choice(PACKERS)(part) if chance.random() < 0.2 else part)
     read([(folder, "bundle")], chance.choice((None, UTC)), UTC, ReadOptions(chance.choice(WINDOWS)))
-    bundle.is_bundle(folder)
+    bundle_format.is_bundle(folder)
 
 
 @in_folder
@@ -182,8 +184,8 @@ def report(data, folder):
     try:
         with read_incident([str(folder / "ha-log")], UTC, lambda _: None) as (incident, _):
             built = build_report(incident, findings_of(incident), version="0")
-            outputs = (page.render(built), json_report.render(built), markdown.render(built), "".join(csv_report.render(by_column(incident.event_rows))),
-                    "\n".join(terminal.lines(built, colour=False, encoding="utf-8")))  # fmt: skip
+            outputs = (page.render(built), report_json.render(built), ticket.render(built), "".join(events_csv.render(by_column(incident.event_rows))),
+                    "\n".join(full_view.lines(built, colour=False, encoding="utf-8")))  # fmt: skip
     except UserError:
         return
     for output in outputs:
@@ -228,14 +230,14 @@ def answer(data):
 @in_folder
 def manifest(data, folder):
     chance = chance_in(data)
-    (folder / bundle.MANIFEST).write_bytes(mangled(chance, _manifest(), seeds()))
-    bundle.is_bundle(folder)
+    (folder / bundle_format.MANIFEST).write_bytes(mangled(chance, _manifest(), seeds()))
+    bundle_format.is_bundle(folder)
 
 
 def _manifest():
     item = {"name": "x", "status": "ok", "bytes": 1, "redacted": {"passwd": 1}}
     node = {"name": "node01", "state": "complete", "items": [item]}
-    manifest = {"schema": bundle.SCHEMA, "generator": {"version": "1"}, "created": "2026-11-23T00:00:00+00:00", "cluster": None,
+    manifest = {"schema": bundle_format.SCHEMA, "generator": {"version": "1"}, "created": "2026-11-23T00:00:00+00:00", "cluster": None,
             "window": {"from": "2026-11-23T00:00:00+00:00", "to": "2026-11-23T01:00:00+00:00"}, "asked": {}, "nodes": [node]}  # fmt: skip
     return json.dumps(manifest).encode()
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pyarrow.parquet as pq
 
-from ha_report.files import bundle
+from ha_report.files import bundle_format
 
 
 def check(folder):
@@ -29,8 +29,8 @@ def check(folder):
             assert (path / "events.csv").read_text().endswith("\n")
             assert (path / "report.md").read_text().endswith("\n")
             assert (path / "postmortem.md").read_text().endswith("\n")
-        if (path / bundle.MANIFEST).exists():
-            bundle.load(path)
+        if (path / bundle_format.MANIFEST).exists():
+            bundle_format.load(path)
         if (path / "sources.parquet").exists():
             check_index(path)
     return names

@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.phrases import MOST_LISTED, listed
+from ha_report.incident.wording.phrases import MOST_LISTED, listed
 from ha_report.reading import read_incident
 
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.files import bundle
+from ha_report.files import bundle_format
 from ha_report.files.compression import opened
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -138,7 +138,7 @@ def test_a_kill_while_a_bundle_is_replaced_loses_neither_both_nor_its_archive(he
             process.wait()
         check(here / "disk")
         kept = [path for path in (here / "disk").iterdir() if path.is_dir() and (path / "manifest.json").exists()]
-        assert any(bundle.load(path) for path in kept)
+        assert any(bundle_format.load(path) for path in kept)
     assert run("collect", here, "-Z")[0] == 0
 
 
@@ -227,7 +227,7 @@ def test_a_clock_that_jumps_there_and_back_spoils_nothing(here, name, jumps):
     assert check(here / "disk") >= {"out"}
     if name == "collect":
         nothing_leaked(here / "disk", b"Kx7.pQ2z")
-        [node] = bundle.load(here / "disk/out").nodes
+        [node] = bundle_format.load(here / "disk/out").nodes
         assert (node.state, any(item.bytes for item in node.items)) == ("complete", True)
 
 

@@ -12,7 +12,7 @@ import time
 
 import pytest
 
-from collectors.archives.limits import Limits
+from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from ha_report.files.zstandard import zstd
 from tests.archives import link, member
@@ -101,7 +101,7 @@ def opened(tmp_path):
     def run(data):
         (tmp_path / "archive").write_bytes(data)
         begin = time.thread_time()
-        done = unpack(tmp_path / "archive", tmp_path / "into", Limits(total_bytes=1 << 30))
+        done = unpack(tmp_path / "archive", tmp_path / "into", UnpackLimits(total_bytes=1 << 30))
         assert time.thread_time() - begin < 8
         assert {path.name for path in tmp_path.iterdir()} == {"archive", "into"}
         for path in (tmp_path / "into").rglob("*"):
@@ -132,7 +132,7 @@ def test_what_is_outside_is_not_even_looked_at(tmp_path):
     outside = tmp_path / "outside"
     before = outside.stat().st_atime_ns
     (tmp_path / "archive").write_bytes(tar_of(link("a", "../outside/x/y")))
-    done = unpack(tmp_path / "archive", tmp_path / "into", Limits())
+    done = unpack(tmp_path / "archive", tmp_path / "into", UnpackLimits())
     assert [refusal.why for refusal in done.refused] == [
         "it is a link to ../outside/x/y, which points outside the archive"
     ]

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from parsers import readers
-from parsers.readers import READERS
+from parsers import readers_by_format
+from parsers.readers_by_format import READERS
 from parsers.recognise import text_format
 from parsers.status import text as crm_mon_text
 
@@ -67,7 +67,7 @@ def grows(took, then):
 
 def reader_of(kind):
     if kind in READERS:
-        return lambda lines: readers.reader_of(kind)(lines, "x")
+        return lambda lines: readers_by_format.reader_of(kind)(lines, "x")
     return lambda lines: crm_mon_text.read(lines, "x", timezone.utc)
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
-from ha_report.incident.phrases import clean
+from ha_report.incident.wording.phrases import clean
 from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import LONGEST
 from tests.growth import grows_evenly, holds_up

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_incident
-from reports.build_report import build_report
+from reports.content.build_report import build_report
 from reports.html import page as html
 
 RESULT = (

@@ -3,7 +3,7 @@ r"""Tokens, keys and cookies that clouds, forges and services give out, known by
 Sources: RFC 7519, and what each of them says of the form of its tokens.
 """
 
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 
 TOKENS = (
     SecretPattern("token", (b"oken=",), rb"oken=(?P<a>[A-Za-z0-9._~+/-]{16,400})", "GET /remote?token=«3f2c9d1e-77aa-4be2»"),

@@ -3,7 +3,7 @@ r"""Secrets that are arguments of commands, in lists of processes, logs and trac
 Sources: the manuals of the programs that are named.
 """
 
-from collectors.redaction.patterns.pattern import (
+from collectors.redaction.patterns.model import (
     ARG,
     ATTACHED,
     EITHER,

@@ -6,11 +6,11 @@ Sources: systemd.service(5), systemd.exec(5), systemctl(1), coredumpctl(1), syst
 from collections.abc import Iterator
 from functools import lru_cache
 
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.private_words import Span, keeps_arguments, private_arguments
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span, keeps_arguments, private_arguments
 
 OF_UNIT, OF_PROCESS = "command line of a unit", "arguments of a process"
 CONTINUED = rb"(?P<a>(?:\\\r?\n|[^\n])+)"

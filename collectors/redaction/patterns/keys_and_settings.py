@@ -7,7 +7,7 @@ from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES

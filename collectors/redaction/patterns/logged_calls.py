@@ -5,11 +5,11 @@ Sources: _build_trace_args in zend_exceptions.c of PHP, Perl's Carp, and rad_aut
 
 from collections.abc import Iterator
 
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.private_words import Span
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span
 
 OF_CALL, OF_LOGIN = "arguments of a call", "logged login"
 # PHP does not escape a quote in a string, so one ends only where its argument does.

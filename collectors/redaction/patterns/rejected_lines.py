@@ -7,12 +7,12 @@ suggests a secret stay: they are what the error is about.
 from collections.abc import Iterator
 from functools import lru_cache
 
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.keywords import is_keyword, with_a_letter_less, words_of
 from collectors.redaction.settings.names import SECRETS, Takes, takes
 from collectors.redaction.settings.shapes import is_no_secret
-from ha_report.files.private_words import Span
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span
 
 OF_REJECTED = "setting in an error"
 _PLACES = (b"line ", b"Line ", b".conf:", b".cfg:", b".cnf:", b".ini:", b".yaml:", b".yml:", b".toml:", b".properties:")

@@ -6,11 +6,11 @@ Sources: the meta-data of resource-agents (`cmdline_options`, `run_opts`, `java_
 import html
 from collections.abc import Iterator
 
-from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.private_words import Span, keeps_arguments, private_arguments
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span, keeps_arguments, private_arguments
 
 OF_PARAMETER = "arguments in a parameter"
 _COMMAND = when_used(rb"(?:\w*_)?(?:cmd|command)")

@@ -4,7 +4,7 @@ Sources: config.c of Redis and cache_cf.cc of Squid (the line that they refuse),
 of RabbitMQ, the action line of rsyslog's ommysql, QEMU's secret object, and heartbeat/oracle of resource-agents.
 """
 
-from collectors.redaction.patterns.pattern import LINE, SecretPattern
+from collectors.redaction.patterns.model import LINE, SecretPattern
 
 WORD = rb"""(?:"(?P<a>[^"\n]{1,400})"|(?P<b>[^\s"';]{1,400}))"""  # of a configuration, quoted or not
 RULES = rb"(?:[^\s>#][^\s]{0,200} ){1,30}"  # of a user of Redis

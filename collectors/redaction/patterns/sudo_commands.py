@@ -5,9 +5,9 @@ Sources: "Log format" of sudoers(5); audit_log_user_command(3), which writes a c
 
 from collections.abc import Iterator
 
-from collectors.redaction.patterns.pattern import SecretPattern
-from ha_report.files.private_words import Span, private_arguments
+from collectors.redaction.patterns.model import SecretPattern
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span, private_arguments
 
 NAME = "arguments of sudo"
 FIELDS = 600  # bytes before the command in which its message begins

@@ -9,8 +9,8 @@ from collectors.redaction.host_names import OTHER_ENDINGS, SURE_ENDINGS
 from collectors.redaction.settings.keywords import SWITCHES, is_keyword
 from collectors.redaction.settings.names import SECRETS, Takes, takes
 from ha_report.files.masked_values import MASKED
-from ha_report.files.private_words import Span, looks_generated
 from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_arguments import Span, looks_generated
 
 
 class KnownNames(NamedTuple):

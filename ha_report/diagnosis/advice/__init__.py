@@ -7,6 +7,7 @@ name either.  If the cluster's shell (crm or pcs) is not known, the commands are
 # Everything that is imported here is exported.
 # mypy: implicit-reexport
 # ruff: noqa: F401
+from ha_report.diagnosis.advice.adapt_to_cluster import for_this_cluster
 from ha_report.diagnosis.advice.command_type import Command, is_command
 from ha_report.diagnosis.advice.constraints import add_colocation, add_order, start_after
 from ha_report.diagnosis.advice.fencing import (
@@ -99,6 +100,5 @@ from ha_report.diagnosis.advice.resources import (
     start,
     stop,
 )
-from ha_report.diagnosis.advice.this_cluster import for_this_cluster
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version, shells
 from ha_report.knowledge.model import Effect

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from math import ceil
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
-from ha_report.incident.configuration_lookups import node_list
-from ha_report.incident.facts.listing import facts_of
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.history.boot_ends import BootEnd, Ending
-from ha_report.incident.history.present import outside_cluster, rejoined_after_boot
+from ha_report.incident.cluster_config.lookups import node_list
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.incident.history.remaining_effects import outside_cluster, rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.stalls import SECOND_MS, token_timeout
 from ha_report.translation import Phrase
@@ -20,7 +20,7 @@ _LONGEST_BRIDGED_MS = 40_000  # no value is advised for longer pauses: a failove
 def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
     """Yield the steps for a machine that went down without a word, or whose last lines are not in the files."""
     node = end.boot.node
-    if end.how is Ending.UNKNOWN:
+    if end.how is ShutdownKind.UNKNOWN:
         yield from find_out(incident, node, end.time_us)
         return
     yield Phrase(
@@ -78,7 +78,7 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
 
 def second_link(incident: Incident) -> Iterator[str]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
-    numbers = {fact.detail for fact in facts_of(incident, Kind.LINK_DOWN)}
+    numbers = {fact.detail for fact in facts_of(incident, FactKind.LINK_DOWN)}
     has_several = len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in node_list(incident))
     if not has_several:
         yield Phrase("Give the cluster a second link over another card, so that it survives the loss of one.")

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version
-from ha_report.incident.configuration_lookups import agent_of, parameters_of, properties_of
+from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, properties_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase

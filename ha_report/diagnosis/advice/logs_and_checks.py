@@ -11,12 +11,12 @@ from shlex import quote
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.phrases import clock
+from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
+from ha_report.incident.wording.phrases import clock
 from ha_report.times import instant
 from ha_report.translation import Phrase
 

@@ -18,11 +18,11 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     package_version,
     shells,
 )
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.members_left import name_of
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 

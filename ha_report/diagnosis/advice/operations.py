@@ -10,9 +10,9 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
-from ha_report.incident.configuration import ConfiguredOperation
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import ConfiguredOperation
 from ha_report.translation import Phrase
 
 _SET_OPERATION = (4, 2, 1)  # crmsh: "configure set" knows operations

@@ -14,19 +14,19 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.incident.configuration_lookups import clone_of, parameters_of, states_of
+from ha_report.incident.cluster_config.lookups import clone_of, parameters_of, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, results_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, OcfRc
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.core import PROMOTED, OcfRc
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 
 
-class Step(NamedTuple):
+class ManualRepair(NamedTuple):
     """A sentence, and commands that need the resource stopped everywhere; only `_while_stopped` prints them."""
 
     sentence: str
@@ -34,7 +34,9 @@ class Step(NamedTuple):
     effect: Effect = "destroys"
 
 
-def _while_stopped(incident: Incident, resource: str, node: str | None, why: str, *steps: Step) -> Iterator[str]:
+def _while_stopped(
+    incident: Incident, resource: str, node: str | None, why: str, *steps: ManualRepair
+) -> Iterator[str]:
     """Yield the steps that stop the resource and check that, then `steps`, which must leave it stopped, then its start."""
     whole = clone_of(incident, resource)
     yield why
@@ -67,7 +69,9 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
         resource,
         node,
         Phrase("Back up the device. Then repair the file system while nothing is using it."),
-        Step(Phrase("Repair the file system on {node}, and on no other node:", node=node), (f"fsck {quote(device)}",)),
+        ManualRepair(
+            Phrase("Repair the file system on {node}, and on no other node:", node=node), (f"fsck {quote(device)}",)
+        ),
     )
 
 
@@ -82,11 +86,11 @@ def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resour
             "Only if the newer data of the other node is lost for good, declare the older data of {node} good.",
             node=node,
         ),
-        Step(
+        ManualRepair(
             Phrase("Declare the data of {node} good. Changes that only the other node had are lost:", node=node),
             (f"drbdadm up {name}", f"drbdadm primary --force {name}"),
         ),
-        Step(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"),
+        ManualRepair(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"),
     )
 
 

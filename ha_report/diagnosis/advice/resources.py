@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import configurations, parameters_of, parents_of, resource_of, states_of
+from ha_report.incident.cluster_config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase

@@ -10,19 +10,19 @@ from collections.abc import Iterator
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parents_of, resource_of
 from ha_report.incident.incident import per_incident
-from ha_report.incident.model import base_name, looks_like_fence_device
+from ha_report.incident.model.core import base_name, looks_like_fence_device
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.phrases import listed
-from ha_report.placement.model import Kind
-from ha_report.placement.moments import StateFile, evaluated, latest
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.cib_at_time import StateFile, evaluated, latest
+from ha_report.placement.model import ResourceKind
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.placement.cluster_model import Moment
+    from ha_report.placement.cluster_model import ClusterModel
 
 _MOST_NAMED = 8
 _UP = ("start", "promote")
@@ -122,13 +122,13 @@ def _cluster(incident: Incident) -> _Cluster | None:
     follows = defaultdict(list)
     for first, then in (*_by_structure(moment), *_by_order(moment)):
         follows[first].append(then)
-    instances = [part for top in moment.resources for part in top.walk() if part.kind == Kind.PRIMITIVE]
+    instances = [part for top in moment.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
     names = frozenset(base_name(part.id) for part in instances)
     active = {base_name(part.id) for part in instances if part.active_on}
     return _Cluster(dict(follows), names, names - active if is_current else frozenset())
 
 
-def _by_structure(moment: Moment) -> Iterator[tuple[_Restart, _Restart]]:
+def _by_structure(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
     """Yield each restart with one that follows from it, by groups, clones, bundles, and remote or guest nodes."""
     for resource in (part for top in moment.resources for part in top.walk()):
         name = base_name(resource.id)
@@ -137,14 +137,14 @@ def _by_structure(moment: Moment) -> Iterator[tuple[_Restart, _Restart]]:
         for member in members:
             yield _Restart(name), _Restart(member)
             yield _Restart(member, whole=False), _Restart(name, whole=False)
-        if resource.kind == Kind.GROUP and resource.ordered:
+        if resource.kind == ResourceKind.GROUP and resource.ordered:
             yield from ((_Restart(first), _Restart(then)) for first, then in pairwise(members))
         for host in (resource.launcher, *(node.connection for node in resource.active_on)):
             if host is not None:
                 yield _Restart(base_name(host.id)), _Restart(name)
 
 
-def _by_order(moment: Moment) -> Iterator[tuple[_Restart, _Restart]]:
+def _by_order(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
     """Yield the same by mandatory orders; a colocation alone restarts nothing."""
     for order in moment.orders:
         if order.symmetrical and len(order.first) == 1 and order.first_action in _UP and order.then_action in _UP:

@@ -6,7 +6,7 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, filled_in, is_command, real
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
-from ha_report.knowledge.model import Advice, Run, Shell, Step
+from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
 from ha_report.translation import Phrase
 
 
@@ -26,15 +26,15 @@ def lines_of(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]
             introduction = ()
 
 
-def command_of(step: Run | Shell) -> Command:
+def command_of(step: CommandStep | Shell) -> Command:
     """Return the command of a step, with its names in braces."""
-    return Command(*(commands()[step.name] if isinstance(step, Run) else step))
+    return Command(*(commands()[step.name] if isinstance(step, CommandStep) else step))
 
 
 def _lines(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable[str]:
     if isinstance(step, Advice):
         return _advised(incident, step, names)
-    if isinstance(step, Run | Shell):
+    if isinstance(step, CommandStep | Shell):
         return command_of(step).for_each_disk(names)
     if isinstance(step, Command):
         return step.for_each_disk(names)

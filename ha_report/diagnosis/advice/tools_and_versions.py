@@ -4,9 +4,9 @@ import re
 from typing import Literal
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import VersionFacts
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import VersionFacts
 from ha_report.incident.nodes.node_system import system_of
 
 Shell = Literal["crm", "pcs"]

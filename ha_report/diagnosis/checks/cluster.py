@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, Unmet
-from ha_report.incident.configuration import Configuration, ConfiguredResource, StackFacts
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES
+from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_type,
     configurations,
@@ -16,16 +16,16 @@ from ha_report.incident.configuration_lookups import (
     parents_of,
     stack_facts,
 )
-from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source, base_name
+from ha_report.incident.model.configuration import Configuration, ConfiguredResource, StackFacts
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.model.node_system import SystemSetting
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.phrases import listed
-from ha_report.incident.system_facts import Setting
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
-from ha_report.placement.model import Kind, Resource, Role, holders
-from ha_report.placement.moments import scheduled
+from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.model import Resource, ResourceKind, Role, holders
 from ha_report.translation import Phrase
 
 TWO = 2
@@ -138,7 +138,7 @@ def rows_of_node(incident: Incident, node: str, field: str) -> dict[str, Any]:
     return {row[0]: row for row in getattr(system_of(incident, node), field)}
 
 
-class Service(NamedTuple):
+class CheckedService(NamedTuple):
     """A primitive that is meant to run, with its nodes."""
 
     configured: ConfiguredResource
@@ -154,7 +154,7 @@ class Service(NamedTuple):
 
 
 @per_incident
-def services(incident: Incident) -> list[Service]:
+def services(incident: Incident) -> list[CheckedService]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
     cib = scheduled(incident)
     absent = frozenset(node.name for node in (cib.moment.nodes if cib else ()) if not node.is_available)
@@ -165,7 +165,7 @@ def services(incident: Incident) -> list[Service]:
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
             allowed = _allowed_with_companions(incident, instances[0])
             spares = [node for node in allowed if node not in runs_on]
-            found.append(Service(resource, instances, runs_on, spares, absent))
+            found.append(CheckedService(resource, instances, runs_on, spares, absent))
     return found
 
 
@@ -175,8 +175,8 @@ def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     cib = scheduled(incident)
     found = defaultdict(list)
     for outer in cib.moment.resources if cib else ():
-        for inner in outer.walk() if outer.kind != Kind.BUNDLE else ():
-            if inner.kind == Kind.PRIMITIVE and not inner.removed:
+        for inner in outer.walk() if outer.kind != ResourceKind.BUNDLE else ():
+            if inner.kind == ResourceKind.PRIMITIVE and not inner.removed:
                 found[base_name(inner.id)].append(inner)
     return dict(found)
 
@@ -216,14 +216,14 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
 
 
 @per_incident
-def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, Setting]]:
+def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, SystemSetting]]:
     """Return for each node the newest "settings" of corosync.conf, or those that corosync has "loaded"."""
     files = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, StackFacts))
     return {node: {row.name: row for row in rows} for node, facts in files if (rows := getattr(facts, field))}
 
 
 @per_incident
-def corosync_settings(incident: Incident) -> dict[str, Setting]:
+def corosync_settings(incident: Incident) -> dict[str, SystemSetting]:
     """Return the settings that corosync runs with, else those of its file; empty if neither is known."""
     loaded = (rows for rows in corosync_files(incident, "loaded").values() if "totem.version" in rows)
     return next(loaded, None) or max(corosync_files(incident, "settings").values(), key=len, default={})

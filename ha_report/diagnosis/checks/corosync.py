@@ -28,14 +28,24 @@ from ha_report.diagnosis.checks.cluster import (
     token_ms,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Unmet, Verdicts, Words, check, failing_if
+from ha_report.diagnosis.checks.verdicts import (
+    NO_CIB,
+    PASSED,
+    Lacks,
+    Unmet,
+    Verdicts,
+    Violation,
+    Words,
+    check,
+    failing_if,
+)
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Link, StackFacts
-from ha_report.incident.configuration_lookups import node_list, properties_of, property_source
+from ha_report.incident.cluster_config.lookups import node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import ClusterLink, StackFacts
+from ha_report.incident.model.node_system import SystemSetting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
@@ -53,7 +63,7 @@ def _needs_corosync(incident: Incident) -> Unmet:
     return [] if is_heartbeat(incident) else [Lacks("corosync.conf")]
 
 
-def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
+def _comparable(settings: Mapping[str, SystemSetting]) -> dict[str, SystemSetting]:
     """Return the settings that all nodes must have alike, with nodes under their ids: their order does not matter."""
     found = {}
     for name, setting in settings.items():
@@ -65,7 +75,7 @@ def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
     return found
 
 
-def _value(setting: Setting | None) -> str:
+def _value(setting: SystemSetting | None) -> str:
     return setting.value if setting else Phrase("not set")
 
 
@@ -78,7 +88,7 @@ def _same_files(incident: Incident) -> Verdicts:
     for name in different[:_MOST_SETTINGS]:
         sources = [rows[name].source for rows in files.values() if name in rows]
         values = on_each({node: _value(rows.get(name)) for node, rows in files.items()})
-        yield Fault("differ", sources, [COROSYNC_FILES], setting=name, values=values)
+        yield Violation("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
 @check("corosync-loaded", _needs_corosync)
@@ -93,7 +103,7 @@ def _loaded(incident: Incident) -> Verdicts:
         for name in different[:_MOST_SETTINGS]:
             sources = [rows[name].source for rows in (file, running) if name in rows]
             words: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
-            yield Fault("differs", sources, node=node, setting=name, **words)
+            yield Violation("differs", sources, node=node, setting=name, **words)
 
 
 @check("token", _needs_corosync)
@@ -109,7 +119,9 @@ def _token(incident: Incident) -> Verdicts:
     else:
         source = corosync_source(incident, "runtime.config.totem.token", "totem.token", "totem.version")
         words = {name: guide[name] for name in ("vendor", "platform", "date")}
-        yield Fault("guide", [source], [cluster_daemons.COROSYNC_TIMES], token=token, advised=guide["token"], **words)
+        yield Violation(
+            "guide", [source], [cluster_daemons.COROSYNC_TIMES], token=token, advised=guide["token"], **words
+        )
 
 
 def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
@@ -127,7 +139,7 @@ def _consensus(incident: Incident) -> Verdicts:
     elif consensus is None or token is None or consensus >= token * 6 // 5:
         yield PASSED
     else:
-        yield Fault(
+        yield Violation(
             "below-token" if consensus < token and node_count(incident) > TWO else "short",
             [corosync_source(incident, name) for name in ("totem.consensus", "totem.token")],
             [cluster_daemons.COROSYNC_TIMES],
@@ -139,7 +151,7 @@ def _consensus(incident: Incident) -> Verdicts:
 @check("links")
 def _links(incident: Incident) -> Verdicts:
     names = {str(member.id): member.name for member in node_list(incident)}
-    states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
+    states: dict[tuple[str | None, str], dict[str | None, ClusterLink]] = defaultdict(dict)
     for file in incident.facts:
         for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
             if link.state and link.peer != str(getattr(file.facts, "local_id", "")):
@@ -153,7 +165,9 @@ def _links(incident: Incident) -> Verdicts:
             if _DOWN.search(link.state or "") and (peer is None or is_node_up(incident, names.get(peer) or peer))
         ]
         if down:
-            yield Fault("down", [link.source for link in down], [show_links(incident).on(node)], node=node, link=name)
+            yield Violation(
+                "down", [link.source for link in down], [show_links(incident).on(node)], node=node, link=name
+            )
 
 
 def _has_votequorum(incident: Incident) -> bool:
@@ -169,17 +183,17 @@ def _two_node(incident: Incident) -> Verdicts:
     if not _has_votequorum(incident) or not count:
         return
     if is_set and has_quorum_device(incident):
-        yield Fault("with-device", sources, steps, verify=[QUORUM])
+        yield Violation("with-device", sources, steps, verify=[QUORUM])
     elif is_set and count > TWO:
-        yield Fault("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
+        yield Violation("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
     elif is_set and corosync_number(incident, "quorum.auto_tie_breaker"):
         sources.append(corosync_source(incident, "quorum.auto_tie_breaker"))
-        yield Fault("with-tie-breaker", sources, steps, verify=[QUORUM])
+        yield Violation("with-tie-breaker", sources, steps, verify=[QUORUM])
     elif count == TWO and not is_set and not has_quorum_device(incident):
         if properties_of(incident).get("no-quorum-policy") == "ignore":
             return
         is_plain = corosync_number(incident, "quorum.expected_votes") in (None, TWO)
-        yield Fault("unset", sources, steps, at_most=failing_if(is_plain and is_whole(incident)), verify=[QUORUM])
+        yield Violation("unset", sources, steps, at_most=failing_if(is_plain and is_whole(incident)), verify=[QUORUM])
     elif count == TWO:
         yield PASSED
 
@@ -193,7 +207,7 @@ def _even_nodes(incident: Incident) -> Verdicts:
     if votes % 2 or has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker"):
         yield PASSED
     else:
-        yield Fault("even", [corosync_source(incident, "quorum.provider")], verify=[QUORUM], votes=votes)
+        yield Violation("even", [corosync_source(incident, "quorum.provider")], verify=[QUORUM], votes=votes)
 
 
 @check("quorum-policy", needs_configuration)
@@ -204,6 +218,6 @@ def _quorum_policy(incident: Incident) -> Verdicts:
     elif has_more or fencing_is_off(incident):
         steps = tuple(require_quorum(incident)) or turn_on_fencing(incident)
         sources = [property_source(incident, "no-quorum-policy")]
-        yield Fault("more-nodes" if has_more else "two-nodes", sources, steps, verify=[QUORUM])
+        yield Violation("more-nodes" if has_more else "two-nodes", sources, steps, verify=[QUORUM])
     else:
         yield PASSED  # fencing decides which of the two goes on

@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import (
     TWO,
-    Service,
+    CheckedService,
     allowed_nodes,
     configuration_of,
     full_nodes,
@@ -23,20 +23,20 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     services,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, check, failing_if
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
-from ha_report.incident.constraints import LEFT_BY_MOVES, is_of_promotion
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdicts, Violation, check, failing_if
+from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, is_of_promotion
+from ha_report.incident.cluster_config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of as status_line
+from ha_report.incident.lines.status_lines import line_of as status_line
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Source
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
-from ha_report.placement.model import Kind, Resource
-from ha_report.placement.moments import Scheduled, scheduled
+from ha_report.placement.cib_at_time import Scheduled, scheduled
+from ha_report.placement.model import Resource, ResourceKind
 
 
 @check("leftover-constraints", needs_configuration)
@@ -61,7 +61,7 @@ def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts
     else:
         is_proven = resource is not None and (nodes or 0) < TWO <= len(allowed_nodes(incident, resource, LEFT_BY_MOVES))
         kind = "last-node" if is_proven else "ban"
-    yield Fault(
+    yield Violation(
         kind,
         [constraint.source],
         [clear_bans(incident, name)],
@@ -93,7 +93,7 @@ def _fail_counts(incident: Incident) -> Verdicts:
             yield PASSED
             continue
         names = [node.name for node in barred]
-        yield Fault(
+        yield Violation(
             "barred",
             [cib.source(fail_count(cib.moment, instance, node).line) for node in barred],
             [CLEAN_UP, *(cleanup(incident, name, node) for node in names)],
@@ -108,18 +108,18 @@ def _maintenance(incident: Incident) -> Verdicts:
     configuration = configuration_of(incident)
     if is_true(properties_of(incident).get("maintenance-mode")):
         steps = set_property(incident, "maintenance-mode", "false")
-        yield Fault("cluster", [property_source(incident, "maintenance-mode")], steps)
+        yield Violation("cluster", [property_source(incident, "maintenance-mode")], steps)
         return
     yield PASSED if is_whole(incident) else NO_CIB
     for node, attributes in configuration.nodes.items():
         if is_true(attributes.get("maintenance")):
             steps = node_command(incident, "unmaintenance", node)
-            yield Fault("node", _node_lines(incident, node, "maintenance"), steps, node=node)
+            yield Violation("node", _node_lines(incident, node, "maintenance"), steps, node=node)
     for resource in configuration.resources:
         is_held = is_true(resource.meta.get("maintenance"))
         if is_held or boolean(resource.meta.get("is-managed")) is False:
             states = (state for name in primitives_in(incident, resource.id) for state in states_of(incident, name))
-            yield Fault(
+            yield Violation(
                 "resource",
                 [resource.source],
                 set_meta(incident, resource.id, "maintenance", "false") if is_held else manage(incident, resource.id),
@@ -150,7 +150,7 @@ def _spare_node(incident: Incident) -> Verdicts:
         yield PASSED
     for name in absent:
         is_offline = "offline" in states[name]
-        yield Fault(
+        yield Violation(
             "offline" if is_offline else "standby",
             _node_lines(incident, name, "" if is_offline else "standby"),
             [start_cluster(incident).on(name)] if is_offline else node_command(incident, "unstandby", name),
@@ -172,14 +172,14 @@ def _capacity(incident: Incident) -> Verdicts:
             yield _room_for(incident, cib, node, resources) or PASSED
 
 
-def _moves(service: Service) -> bool:
+def _moves(service: CheckedService) -> bool:
     """Say whether a service needs room on another node when its own is lost."""
     instance = service.instances[0]
     stays = instance.assigned_to is not None and service.runs_on == [instance.assigned_to.name]
-    return stays and bool(service.spares) and instance.outermost.kind != Kind.CLONE
+    return stays and bool(service.spares) and instance.outermost.kind != ResourceKind.CLONE
 
 
-def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Resource]) -> Fault | None:
+def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Resource]) -> Violation | None:
     """Return the first kind of capacity of which the other nodes together have too little left."""
     others = [node for node in cib.moment.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()
@@ -190,5 +190,5 @@ def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Res
         if need > free:
             lines = [resource.element.line for resource in resources if kind in resource.utilization]
             sources = map(cib.source, [*lines, *(node.line for node in others)])
-            return Fault("short", sources, [show_utilization(incident)], node=lost, kind=kind, need=need, free=free)
+            return Violation("short", sources, [show_utilization(incident)], node=lost, kind=kind, need=need, free=free)
     return None

@@ -26,9 +26,18 @@ from ha_report.diagnosis.checks.cluster import (
     primitives,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Unmet, Verdicts, Words, check, failing_if
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import (
+from ha_report.diagnosis.checks.verdicts import (
+    NO_CIB,
+    PASSED,
+    Lacks,
+    Unmet,
+    Verdicts,
+    Violation,
+    Words,
+    check,
+    failing_if,
+)
+from ha_report.incident.cluster_config.lookups import (
     agent_type,
     fencing_option,
     is_disabled,
@@ -37,7 +46,8 @@ from ha_report.incident.configuration_lookups import (
     states_of,
 )
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import base_name
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.fence_devices import (
     BOARD_AGENTS,
     STORAGE_AGENTS,
@@ -48,9 +58,9 @@ from ha_report.incident.nodes.fence_devices import (
     host_map,
     listed_hosts,
 )
-from ha_report.incident.phrases import listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
-from ha_report.placement.moments import scheduled
+from ha_report.placement.cib_at_time import scheduled
 
 HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000
@@ -73,7 +83,7 @@ def _needs_fencing(incident: Incident) -> Unmet:
 def _fencing_enabled(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "enabled")
     if fencing_is_off(incident):
-        yield Fault("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
+        yield Violation("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
     else:
         yield PASSED if is_whole(incident) else NO_CIB
 
@@ -133,7 +143,7 @@ def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
 
 
 @per_incident
-def wrong_targets(incident: Incident) -> list[tuple[Fault, set[str]]]:
+def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
     """Return where a device switches another machine than its target, or none; each with the nodes that this concerns."""
     nodes, targets = full_nodes(incident), _targets(incident)
     pairs = [(device, node) for node in nodes for device in devices_for(incident, node) if targets[device.id]]
@@ -149,14 +159,14 @@ def wrong_targets(incident: Incident) -> list[tuple[Fault, set[str]]]:
         steps, (node, *others) = [show_resource(incident, name) for name in names], users
         words: Words = {"devices": listed(names), "nodes": listed(users), "address": address, "plug": plug}
         if others:
-            found.append((Fault("same-plug" if plug else "same-board", sources, steps, **words), set(users)))
+            found.append((Violation("same-plug" if plug else "same-board", sources, steps, **words), set(users)))
         elif plug != node and plug in nodes:
-            found.append((Fault("other-node", sources, steps, **words), {node}))
+            found.append((Violation("other-node", sources, steps, **words), {node}))
     action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
     for device in devices(incident):
         if device.parameters.get(action) in _READS and _nodes_of(incident, device):
             sources, steps = [device.parameter_sources.get(action)], [show_resource(incident, device.id)]
-            fault = Fault(
+            fault = Violation(
                 "no-action", sources, steps, resource=device.id, setting=f"{action}={device.parameters[action]}"
             )
             found.append((fault, _nodes_of(incident, device)))
@@ -177,20 +187,22 @@ def _device_for_each_node(incident: Incident) -> Verdicts:
         name, _ = fencing_option(incident, "enabled")
         # A configuration that was never loaded does not show whether sbd runs.
         level = failing_if(not milliseconds(fencing_option(incident, "watchdog-timeout")[1]))
-        yield Fault("none", [property_source(incident, name, "dc-version")], add_fence_devices(incident), at_most=level)
+        yield Violation(
+            "none", [property_source(incident, name, "dc-version")], add_fence_devices(incident), at_most=level
+        )
     else:
         remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE]
         for node in (*full_nodes(incident), *remote):
             yield PASSED if devices_for(incident, node) else _uncovered(incident, node, is_remote=node in remote)
 
 
-def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Fault:
+def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Violation:
     sources = [
         next((device.parameter_sources.get(name) for name in _host_lists(device)), device.source)
         for device in devices(incident)
     ]
     steps = [show_resource(incident, device.id) for device in devices(incident)[:3]]
-    return Fault("uncovered", sources, steps, at_most=failing_if(not is_remote), node=node)
+    return Violation("uncovered", sources, steps, at_most=failing_if(not is_remote), node=node)
 
 
 @check("device-state", needs_configuration, _needs_fencing)
@@ -198,11 +210,11 @@ def _device_state(incident: Incident) -> Verdicts:
     failed = {*failed_devices(incident), *(base_name(row.resource) for row in incident.fail_counts if row.value != "0")}
     for device in devices(incident):
         if is_disabled(incident, device.id):
-            yield Fault("disabled", [device.source], [enable_fence_device(incident, device.id)], resource=device.id)
+            yield Violation("disabled", [device.source], [enable_fence_device(incident, device.id)], resource=device.id)
         elif device.id in failed:
             last = [row for row in incident.failed_operations if base_name(row.resource) == device.id][-1:]
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
-            yield Fault("failed", sources, try_fence_device(incident, device.id), resource=device.id)
+            yield Violation("failed", sources, try_fence_device(incident, device.id), resource=device.id)
         else:
             yield PASSED if any(state.role for state in states_of(incident, device.id)) else Lacks("crm_mon.txt")
 
@@ -223,7 +235,7 @@ def _device_placement(incident: Incident) -> Verdicts:
             lines = [location.line for device in able for location in device.locations] or [able[0].element.line]
             name = base_name(able[0].id)
             steps = [constraints_of(incident, name)]
-            yield Fault("only-target", map(cib.source, lines), steps, resource=name, node=node)
+            yield Violation("only-target", map(cib.source, lines), steps, resource=name, node=node)
 
 
 @check("device-targets", needs_configuration, _needs_fencing)
@@ -247,7 +259,9 @@ def _fence_delay(incident: Incident) -> Verdicts:
         yield PASSED
     else:
         steps = [step for row in switches for step in set_parameter(incident, row.id, "pcmk_delay_max", _RANDOM_DELAY)]
-        yield Fault("none", [device.source for device in switches], steps, devices=listed(row.id for row in switches))
+        yield Violation(
+            "none", [device.source for device in switches], steps, devices=listed(row.id for row in switches)
+        )
 
 
 def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
@@ -280,7 +294,7 @@ def _fence_timeout(incident: Incident) -> Verdicts:
             device.parameter_sources.get(own) or property_source(incident, name),
             *map(device.parameter_sources.get, waits),
         ]
-        yield Fault("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
+        yield Violation("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
 
 
 def _has_priorities(incident: Incident) -> bool:
@@ -305,7 +319,7 @@ def _fixed_delay_ms(incident: Incident, node: str) -> int:
 def _startup_fencing(incident: Incident) -> Verdicts:
     if boolean(properties_of(incident).get("startup-fencing")) is False:
         steps = set_property(incident, "startup-fencing", "true")
-        yield Fault("off", [property_source(incident, "startup-fencing")], steps)
+        yield Violation("off", [property_source(incident, "startup-fencing")], steps)
     else:
         yield PASSED if is_whole(incident) else NO_CIB
 
@@ -317,6 +331,6 @@ def _fencing_action(incident: Incident) -> Verdicts:
         return
     if value in ("off", "poweroff"):
         steps = set_property(incident, name, "reboot")
-        yield Fault("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
+        yield Violation("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
     else:
         yield PASSED

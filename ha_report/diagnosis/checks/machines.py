@@ -14,17 +14,17 @@ from ha_report.diagnosis.checks.cluster import (
     rows_of_node,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts, check
-from ha_report.incident.check_result import Level
-from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
-from ha_report.incident.configuration_lookups import agent_type, machine_facts, node_list
+from ha_report.diagnosis.checks.verdicts import PASSED, Lacks, Verdict, Verdicts, Violation, check
+from ha_report.incident.cluster_config.lookups import agent_type, machine_facts, node_list
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
+from ha_report.incident.model.node_system import HostEntry, UnitFile
 from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.phrases import listed
-from ha_report.incident.system_facts import HostEntry, UnitFile
+from ha_report.incident.results.check_result import CheckLevel
+from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.checks import check_texts
 
 _FULL_PERCENT = 90
@@ -42,10 +42,10 @@ def _hosts_file(incident: Incident) -> Verdicts:
     for name in dict.fromkeys([*nodes, *names]):
         entries = {node: _entries(rows, name) for node, rows in files.items()}
         if lacking := [node for node, found in entries.items() if not found]:
-            level = Level.AT_RISK if name in names else Level.ADVICE
+            level = CheckLevel.AT_RISK if name in names else CheckLevel.ADVICE
             sources = [files[node][0].source for node in lacking]
             steps = [cluster_daemons.HOSTS_FILE.on(node) for node in lacking]
-            yield Fault("missing", sources, steps, at_most=level, node=name, nodes=listed(lacking))
+            yield Violation("missing", sources, steps, at_most=level, node=name, nodes=listed(lacking))
         yield from _other_addresses(name, entries)
 
 
@@ -62,7 +62,7 @@ def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts
     if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
         values = on_each({node: rows[0].address for node, rows in known.items()})
         sources = [rows[0].source for rows in known.values()]
-        yield Fault("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
+        yield Violation("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
 
 @check("free-space")
@@ -80,7 +80,7 @@ def _free_space(incident: Incident) -> Verdicts:
             if row.used_percent > _FULL_PERCENT and row.mount in used:
                 steps = [(system.FREE_INODES if row.of_inodes else system.FREE_SPACE).on(node)]
                 kind = "inodes" if row.of_inodes else "blocks"
-                yield Fault(kind, [row.source], steps, node=node, mount=row.mount, percent=row.used_percent)
+                yield Violation(kind, [row.source], steps, node=node, mount=row.mount, percent=row.used_percent)
 
 
 def _mount_of(folder: str, mounts: set[str]) -> str | None:
@@ -107,11 +107,11 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
     for name, rows in enabled.items():
-        yield Fault(
+        yield Violation(
             "usual" if usual else "enabled",
             [row.source for row in rows.values()],
             [system.NOT_AT_BOOT.given(unit=name).on(node) for node in rows],
-            at_most=Level.ADVICE if clone_of(incident, resource.id) else Level.AT_RISK,
+            at_most=CheckLevel.ADVICE if clone_of(incident, resource.id) else CheckLevel.AT_RISK,
             resource=resource.id,
             unit=name,
             nodes=listed(rows),
@@ -133,7 +133,7 @@ def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Ve
         is_same = row.directory.rstrip("/") == directory != "" or (device.startswith("/dev/") and row.device == device)
         if is_same and "noauto" not in row.options:
             steps = [system.MOUNTS_AT_BOOT.given(directory=row.directory).on(node)]
-            return Fault("listed", [row.source], steps, resource=resource.id, node=node, directory=row.directory)
+            return Violation("listed", [row.source], steps, resource=resource.id, node=node, directory=row.directory)
     return PASSED if fstab else Lacks("fstab")
 
 
@@ -147,7 +147,7 @@ def _same_versions(incident: Incident) -> Verdicts:
         if is_patch and not package.startswith(_OF_THE_STACK):
             continue
         values = on_each({node: row.version for node, row in rows.items()})
-        yield Fault("differ", [row.source for row in rows.values()], package=package, values=values)
+        yield Violation("differ", [row.source for row in rows.values()], package=package, values=values)
 
 
 def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:

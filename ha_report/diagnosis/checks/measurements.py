@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
-from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Unmet, Verdicts, Words, check
+from ha_report.diagnosis.checks.verdicts import PASSED, Lacks, Unmet, Verdicts, Violation, Words, check
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import stack_facts
+from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, Source, base_name
+from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.nodes.stalls import milliseconds
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.moments import scheduled
+from ha_report.placement.cib_at_time import scheduled
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -185,7 +185,7 @@ def _durations(incident: Incident) -> Verdicts:
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
         name, operation = worst["resource"], worst["operation"]
         enough_s = round(2 * max(worst["seconds"], worst["limit_s"]))
-        yield Fault(
+        yield Violation(
             "near" if worst["share"] < 1 else "over",
             sources,
             set_timeout(incident, name, operation, None if operation == "monitor" else 0, enough_s),
@@ -210,4 +210,4 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
         node = worst["node"] if isinstance(worst["node"], str) else None
         steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]
         times: Words = {"seconds": seconds(worst["seconds"] * 1000), "limit": seconds(worst["limit_s"] * 1000)}
-        yield Fault("near", sources, steps, node=node, count=count, **times)
+        yield Violation("near", sources, steps, node=node, count=count, **times)

@@ -29,10 +29,9 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, check
-from ha_report.incident.check_result import Level
-from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource, Constraint
-from ha_report.incident.configuration_lookups import (
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdicts, Violation, Words, check
+from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, is_tied, ties
+from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_of,
     agent_type,
@@ -42,11 +41,12 @@ from ha_report.incident.configuration_lookups import (
     properties_of,
     resource_of,
 )
-from ha_report.incident.constraints import LEFT_BY_MOVES, is_tied, ties
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import PROMOTED
-from ha_report.incident.phrases import alternatives, listed
-from ha_report.incident.system_facts import Agent
+from ha_report.incident.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.incident.model.core import PROMOTED
+from ha_report.incident.model.node_system import Agent
+from ha_report.incident.results.check_result import CheckLevel
+from ha_report.incident.wording.phrases import alternatives, listed
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total
 from ha_report.translation import Phrase
@@ -78,11 +78,11 @@ def _monitors(incident: Incident) -> Verdicts:
     yield from [PASSED] if watched else []
     bare = [resource for resource in watched if not _monitors_of(resource)]
     for ping in (resource for resource in bare if agent_type(resource.agent) == "ping"):
-        yield Fault("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
+        yield Violation("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
     if bare := [resource for resource in bare if agent_type(resource.agent) != "ping"]:
         names, sources = listed(resource.id for resource in bare), [resource.source for resource in bare[:3]]
         steps = [step for resource in bare for step in add_monitor(incident, resource.id)]
-        yield Fault("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
+        yield Violation("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
 
 
 @check("monitor-intervals", needs_configuration)
@@ -92,7 +92,7 @@ def _monitor_intervals(incident: Incident) -> Verdicts:
         first = {row.interval_ms: row for row in reversed(monitors)}
         if twice := next((row for row in monitors if first[row.interval_ms] is not row), None):
             sources, steps = [first[twice.interval_ms].source, twice.source], move_monitor(incident, resource.id, twice)
-            yield Fault("same", sources, steps, resource=resource.id, seconds=seconds(twice.interval_ms or 0))
+            yield Violation("same", sources, steps, resource=resource.id, seconds=seconds(twice.interval_ms or 0))
         elif monitors:
             yield PASSED
 
@@ -104,7 +104,7 @@ def _monitors_of_roles(incident: Incident) -> Verdicts:
         if promoted and is_promotable(incident, resource.id):
             kind = "promoted" if True not in promoted else "unpromoted" if False not in promoted else None
             sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(incident, resource.id)]
-            yield Fault(kind, sources, steps, resource=resource.id) if kind else PASSED
+            yield Violation(kind, sources, steps, resource=resource.id) if kind else PASSED
 
 
 @per_incident
@@ -134,7 +134,7 @@ def _short_timeouts(incident: Incident) -> Verdicts:
             )
             for resource, operation in short[:_MOST_NAMED]
         )
-        yield Fault("short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=told)
+        yield Violation("short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=told)
     elif operations:
         yield PASSED
 
@@ -173,7 +173,7 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
             is_short = any(row.name == name and _is_short(incident, resource, row) for row in resource.operations)
             if timeout < advised and not is_short:  # which has its own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
-                yield Fault(
+                yield Violation(
                     "stop" if name == "stop" else "other",
                     [*configured, described[0].source],
                     set_timeout(incident, resource.id, name, None if name == "monitor" else 0, advised // 1000),
@@ -197,12 +197,12 @@ def _parameters(incident: Incident) -> Verdicts:
             similar = next(iter(get_close_matches(name, known.keys() - given.keys(), 1)), None)
             sources = [resource.parameter_sources.get(name), described[0].source]
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
-            yield Fault("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
+            yield Violation("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
         merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
         unset = known.keys() - {*given, *merged.parameters, *merged.by_rule}
         for name in (name for name, row in known.items() if row.required and not row.default and name in unset):
             words = {"parameter": name, "agent": resource.agent}
-            yield Fault("required", [resource.source, described[0].source], steps, resource=resource.id, **words)
+            yield Violation("required", [resource.source, described[0].source], steps, resource=resource.id, **words)
 
 
 def _is_only(incident: Incident, name: str, agents: tuple[str, ...]) -> bool:
@@ -234,14 +234,14 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
         is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
         if is_service or _is_everywhere(incident, first) or _is_everywhere(incident, then):
             continue
-        level = Level.AT_RISK if is_local else Level.ADVICE
+        level = CheckLevel.AT_RISK if is_local else CheckLevel.ADVICE
         steps = add_colocation(incident, then, first)
-        fault = Fault("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
+        fault = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
         is_placed = any(is_tied(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
         yield PASSED if is_placed or _share_their_only_node(incident, first, then) else fault
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
         if _is_only(incident, storage, _STORAGE) and not _is_only(incident, user, _ADDRESSES):
-            fault = Fault(
+            fault = Violation(
                 "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
             )
             is_ordered = is_tied(incident, "order", user, storage) or is_tied(incident, "order", storage, user)
@@ -270,7 +270,7 @@ def _stickiness(incident: Incident) -> Verdicts:
         else:
             steps = set_meta(incident, name, "resource-stickiness", "INFINITY" if score >= INFINITY else str(lead + 1))
             words: Words = {"target": constraint.node, "score": constraint.score, "stickiness": stickiness}
-            yield Fault("returns", [constraint.source], steps, resource=name, **words)
+            yield Violation("returns", [constraint.source], steps, resource=name, **words)
     yield from _hana_stickiness(incident)
 
 
@@ -301,7 +301,9 @@ def _hana_stickiness(incident: Incident) -> Verdicts:
         value, source = meta_of(incident, resource, "resource-stickiness")
         words = {name: guide[name] for name in ("vendor", "platform", "date", "advised")}
         steps = set_meta(incident, resource.id, "resource-stickiness", str(guide["advised"]))
-        fault = Fault("guide", [source or resource.source], steps, resource=resource.id, value=value or "0", **words)
+        fault = Violation(
+            "guide", [source or resource.source], steps, resource=resource.id, value=value or "0", **words
+        )
         yield PASSED if score_of(value) >= guide["advised"] else fault
 
 
@@ -319,7 +321,7 @@ def _failures_expire(incident: Incident) -> Verdicts:
     names = listed(resource.id for resource in own)
     owners: list[str | None] = [row.id for row in own]
     steps = [step for name in owners or [None] for step in forget_failures(incident, name)]
-    yield Fault("own" if own else "default", [source], steps, resource=first, value=value, resources=names)
+    yield Violation("own" if own else "default", [source], steps, resource=first, value=value, resources=names)
 
 
 def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bool:
@@ -331,7 +333,7 @@ def _on_fail_block(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
         named = (Phrase("{operation} of {resource}", operation=row.name, resource=each.id) for each, row in blocks[:3])
-        yield Fault(
+        yield Violation(
             "block", [row.source for _, row in blocks[:3]], resource=blocks[0][0].id, operation=alternatives(named)
         )
     elif operations:
@@ -344,6 +346,6 @@ def _on_fail_ignore(incident: Incident) -> Verdicts:
         monitors = _monitors_of(resource)
         if monitors and all(monitor.on_fail == "ignore" for monitor in monitors):
             steps = [show_resource(incident, resource.id)]
-            yield Fault("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
+            yield Violation("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
         elif monitors:
             yield PASSED

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from functools import cache
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.checks.verdicts import Check, Fault, Lacks
-from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
+from ha_report.diagnosis.checks.verdicts import Check, Lacks, Violation
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
@@ -28,7 +28,7 @@ def checks_in(subject: str) -> dict[str, Check]:
 def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
     """Return the results of all checks: the faults, worst first, then those not made, passed and not applicable."""
     results = (result for subject in SUBJECTS for result in _results_in(incident, subject))
-    outcomes, levels = list(CheckOutcome), [*Level, None]
+    outcomes, levels = list(CheckOutcome), [*CheckLevel, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
 
@@ -39,7 +39,7 @@ def _results_in(incident: Incident, subject: str) -> Iterator[CheckResult]:
 def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:
     """Yield the results of one check."""
     verdicts = list(checks_in(subject)[check](incident))
-    faults = [verdict for verdict in verdicts if isinstance(verdict, Fault)]
+    faults = [verdict for verdict in verdicts if isinstance(verdict, Violation)]
     lacks = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, Lacks)))
     yield from (in_words(incident, subject, check, fault) for fault in faults)
     if lacks:
@@ -48,12 +48,12 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
         yield _result(subject, check, CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE)
 
 
-def faults_of(incident: Incident, subject: str, check: str) -> list[Fault]:
+def faults_of(incident: Incident, subject: str, check: str) -> list[Violation]:
     """Return the faults that one check finds, without reading its texts."""
-    return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Fault)]
+    return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Violation)]
 
 
-def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> CheckResult:
+def in_words(incident: Incident, subject: str, check: str, fault: Violation) -> CheckResult:
     """Return the result that a fault makes with the texts of its check."""
     text, words = check_texts(subject)[check].faults[fault.kind], fault.words
     count = words.get("count")
@@ -63,7 +63,7 @@ def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> Chec
         sentence = Phrase(text.sentence, **words)
     introduction = [Phrase(text.fix, **words)] if text.fix else []
     return _result(subject, check, CheckOutcome.FAILED)._replace(
-        level=max(Level(text.level), fault.at_most, key=list(Level).index),
+        level=max(CheckLevel(text.level), fault.at_most, key=list(CheckLevel).index),
         resource=fault.resource,
         node=fault.node,
         sentence=sentence,

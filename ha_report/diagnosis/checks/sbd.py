@@ -22,18 +22,17 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
-    Fault,
     Lacks,
     Unmet,
     Verdict,
     Verdicts,
+    Violation,
     Words,
     check,
     failing_if,
 )
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.lookups import (
     agent_type,
     fencing_option,
     machine_facts,
@@ -41,8 +40,9 @@ from ha_report.incident.configuration_lookups import (
     property_source,
 )
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
-from ha_report.incident.phrases import listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
 
 _NO_SETTINGS, _NO_HEADER = Lacks("sbd.env"), Lacks("sbd.txt")
@@ -103,12 +103,12 @@ def _watchdog(incident: Incident) -> Verdicts:
         others = listed_on.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
         steps = [cluster_daemons.WATCHDOG_FILES.on(node)]
         if setting.value == "/dev/null":
-            yield Fault("off", [setting.source], steps, node=node)
+            yield Violation("off", [setting.source], steps, node=node)
         elif (path and not path.exists) or (others and setting.value not in {row.name for row in others}):
             sources = [setting.source, *(row.source for row in others), path.source if path else None]
-            yield Fault("missing", sources, steps, node=node, device=setting.value)
+            yield Violation("missing", sources, steps, node=node, device=setting.value)
     if boolean(properties_of(incident).get("have-watchdog")) is False:
-        yield Fault("not-seen", [property_source(incident, "have-watchdog")], [fence_devices.SBD_SERVICE])
+        yield Violation("not-seen", [property_source(incident, "have-watchdog")], [fence_devices.SBD_SERVICE])
 
 
 @check("sbd-msgwait", _needs_sbd, _needs_disks)
@@ -118,7 +118,7 @@ def _msgwait(incident: Incident) -> Verdicts:
         if header.msgwait_s < 2 * header.watchdog_s:
             steps = [fence_devices.SBD_HEADER.given(sbd_device=header.disk)] if header.disk else []
             times: Words = {"msgwait": header.msgwait_s, "watchdog": header.watchdog_s, "least": 2 * header.watchdog_s}
-            yield Fault("short", header.sources, steps, disk=header.disk, **times)
+            yield Violation("short", header.sources, steps, disk=header.disk, **times)
 
 
 @check("sbd-fencing-timeout", _needs_sbd)
@@ -137,7 +137,7 @@ def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeade
     enough = f"{2 * header.msgwait_s}s"
     # external/sbd refuses once, and then raises the property itself: sbd_validate_timeout() in agent/sbd.in.
     is_only_way = agent_type(device.agent) == "fence_sbd" and len(devices(incident)) == 1
-    return Fault(
+    return Violation(
         "short",
         [device.parameter_sources.get(own) or property_source(incident, name), header.sources[1]],
         set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough),
@@ -155,9 +155,9 @@ def _disk_names(incident: Incident) -> Verdicts:
     for setting in {row.value: row for row in _each(incident, "SBD_DEVICE").values()}.values():
         disks = _DISK.findall(setting.value)
         if unstable := [disk for disk in disks if _UNSTABLE.fullmatch(disk)]:
-            yield Fault("unstable", [setting.source], [cluster_daemons.SBD_SETTINGS], disks=listed(unstable))
+            yield Violation("unstable", [setting.source], [cluster_daemons.SBD_SETTINGS], disks=listed(unstable))
         if len(disks) > len([part for part in setting.value.split(";") if part.strip()]):
-            yield Fault("separator", [setting.source], [cluster_daemons.SBD_SETTINGS])
+            yield Violation("separator", [setting.source], [cluster_daemons.SBD_SETTINGS])
 
 
 @check("sbd-slots", _needs_sbd, _needs_disks)
@@ -172,19 +172,19 @@ def _slots(incident: Incident) -> Verdicts:
         messages = (slots[node.lower()] for slots in disks.values() if node.lower() in slots)
         if old := [slot for slot in messages if slot.message not in ("clear", "test")]:
             steps = [fence_devices.CLEAR_SBD_SLOT.given(sbd_device=slot.disk, target=node) for slot in old]
-            yield Fault("message", [slot.source for slot in old], steps, node=node, message=old[0].message)
+            yield Violation("message", [slot.source for slot in old], steps, node=node, message=old[0].message)
 
 
 def _without_slot(
     incident: Incident, node: str, lacking: dict[str | None, dict[str, SbdSlot]], listed_disks: int
-) -> Fault:
+) -> Violation:
     configured = max((len(_DISK.findall(row.value)) for row in _each(incident, "SBD_DEVICE").values()), default=0)
     # A message must reach most disks, and a host map may give the slot another name.
     is_most = None not in lacking and 2 * len(lacking) >= max(configured, listed_disks)
     is_only_way = all(
         row in _sbd_devices(incident) and "pcmk_host_map" not in row.parameters for row in devices(incident)
     )
-    return Fault(
+    return Violation(
         "missing",
         [slot.source for slots in lacking.values() for slot in slots.values()],
         [fence_devices.ALLOCATE_SBD_SLOT.given(sbd_device=disk, target=node) for disk in lacking],
@@ -203,10 +203,10 @@ def _same_disks(incident: Incident) -> Verdicts:
     disks = {place: ";".join(sorted(_DISK.findall(value))) for place, (value, _) in lists.items()}
     if len(set(disks.values())) > 1:
         sources = [source for _, source in lists.values()]
-        yield Fault("differ", sources, [cluster_daemons.SBD_SETTINGS], values=on_each(disks))
+        yield Violation("differ", sources, [cluster_daemons.SBD_SETTINGS], values=on_each(disks))
     elif bare := [node for node in _settings(incident) if node and node not in lists]:
         sources = [next(iter(_settings(incident)[node].values())).source for node in bare]
-        yield Fault("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(bare))
+        yield Violation("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(bare))
     else:
         yield PASSED if len(lists) > 1 else _NO_SETTINGS
 
@@ -216,7 +216,7 @@ def _watches_pacemaker(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
     for node, setting in _each(incident, "SBD_PACEMAKER").items():
         if not is_true(setting.value):
-            yield Fault(
+            yield Violation(
                 "off", [setting.source], [cluster_daemons.SBD_SETTINGS.on(node)], node=node, value=setting.value
             )
 
@@ -242,7 +242,7 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
         return
     margin_ms = milliseconds(value) - watchdog_s * 1000
     kind = "unset" if not milliseconds(value) else "short" if margin_ms < 0 else "tight" if margin_ms else "equal"
-    yield Fault(
+    yield Violation(
         kind,
         [property_source(incident, name, "have-watchdog"), setting.source if setting else None],
         set_property(incident, name, f"{2 * watchdog_s}s"),
@@ -265,7 +265,7 @@ def _diskless_quorum(incident: Incident) -> Verdicts:
         yield _NO_SETTINGS
     else:
         sources = [corosync_source(incident, "quorum.two_node", "quorum.auto_tie_breaker", "quorum.provider")]
-        yield Fault("two-nodes", [*sources, property_source(incident, "have-watchdog")], verify=[QUORUM])
+        yield Violation("two-nodes", [*sources, property_source(incident, "have-watchdog")], verify=[QUORUM])
 
 
 @check("sbd-quorum-device", _needs_sbd)
@@ -285,5 +285,7 @@ def _quorum_device(incident: Incident) -> Verdicts:
         ]
         times: Words = {"watchdog": watchdog_s, "sync": seconds(sync_ms), "least": sync_ms // 1000 + _SYNC_MARGIN_S}
         yield (
-            PASSED if watchdog_s * 1000 > sync_ms else Fault("short", sources, [cluster_daemons.SBD_SETTINGS], **times)
+            PASSED
+            if watchdog_s * 1000 > sync_ms
+            else Violation("short", sources, [cluster_daemons.SBD_SETTINGS], **times)
         )

@@ -5,42 +5,52 @@ from functools import partial
 from itertools import pairwise
 
 from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
-from ha_report.diagnosis.checks.cluster import Service, needs_configuration, on_each, services, using
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Check, Fault, Lacks, Verdicts, Words, check, failing_if
+from ha_report.diagnosis.checks.cluster import CheckedService, needs_configuration, on_each, services, using
+from ha_report.diagnosis.checks.verdicts import (
+    NO_CIB,
+    PASSED,
+    Check,
+    Lacks,
+    Verdicts,
+    Violation,
+    Words,
+    check,
+    failing_if,
+)
 from ha_report.diagnosis.investigation.faults import inquiry
-from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
-from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
-from ha_report.incident.check_result import Level
-from ha_report.incident.configuration import ListeningPort
-from ha_report.incident.configuration_lookups import agent_type
-from ha_report.incident.constraints import is_tied
+from ha_report.diagnosis.investigation.faults.can_start import start_faults, start_proof
+from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route
+from ha_report.incident.cluster_config.lookups import agent_type
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.configuration import ListeningPort
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, needs_of, ports_of
-from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.tolerances import EXPIRES_SOON
-from ha_report.placement.moments import scheduled
+from ha_report.incident.wording.phrases import date_and_clock, listed
+from ha_report.placement.cib_at_time import scheduled
 
 _ACCOUNTS = ("user", "pgdba")
 
 
-def _of_each_service(name: str) -> Callable[[Callable[[Incident, Service], Verdicts]], Check]:
+def _of_each_service(name: str) -> Callable[[Callable[[Incident, CheckedService], Verdicts]], Check]:
     """Return the decorator that makes a check of all services of a function that looks at one."""
     return lambda look: Check(name, partial(_of_all, look), ())
 
 
-def _of_all(look: Callable[[Incident, Service], Verdicts], incident: Incident) -> Verdicts:
+def _of_all(look: Callable[[Incident, CheckedService], Verdicts], incident: Incident) -> Verdicts:
     if scheduled(incident) is None:
         yield NO_CIB
     for service in services(incident):
         yield from look(incident, service)
 
 
-def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault]:
+def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterator[Violation]:
     """Yield the faults of these kinds on a service's spare nodes, each with all nodes that have it."""
     resource = service.configured
     alike: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
@@ -51,7 +61,7 @@ def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault
     for (kind, thing), by_node in alike.items():
         faults = list(by_node.values())
         words: Words = dict.fromkeys(("nic", "agent", "path", "account"), thing)
-        yield Fault(
+        yield Violation(
             "masked" if kind == "unit-masked" else "missing",
             [source for fault in faults for source in start_proof(incident, resource.id, fault)],
             [step for fault in faults for step in (*fault.fix, *fault.verify)],
@@ -64,18 +74,18 @@ def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault
         )
 
 
-def _is_tested(incident: Incident, service: Service) -> bool:
+def _is_tested(incident: Incident, service: CheckedService) -> bool:
     """Say whether the service's needs were tested on its spares, which decides whether a difference matters."""
     pairs = [(home, node) for home in service.runs_on[:1] for node in service.spares]
     return bool(pairs) and all(are_needs_tested(incident, service.configured.id, *pair) for pair in pairs)
 
 
-def _made(service: Service, file: str, is_known: Callable[[str], object]) -> Verdicts:
+def _made(service: CheckedService, file: str, is_known: Callable[[str], object]) -> Verdicts:
     """Yield for each spare node whether the files have the fact that a check needs."""
     return (PASSED if is_known(node) else Lacks(file) for node in service.spares)
 
 
-def _of_address(incident: Incident, service: Service, *kinds: str) -> Verdicts:
+def _of_address(incident: Incident, service: CheckedService, *kinds: str) -> Verdicts:
     def is_known(node: str) -> bool:
         network = network_at(incident, node, None)
         return network is not None and network.is_whole and bool(network.addresses)
@@ -86,13 +96,13 @@ def _of_address(incident: Incident, service: Service, *kinds: str) -> Verdicts:
 
 
 @_of_each_service("address-network")
-def _address_network(incident: Incident, service: Service) -> Verdicts:
+def _address_network(incident: Incident, service: CheckedService) -> Verdicts:
     if needs_route(service.configured.parameters):
         yield from _of_address(incident, service, "no-segment", "interface-down")
 
 
 @_of_each_service("address-interface")
-def _address_interface(incident: Incident, service: Service) -> Verdicts:
+def _address_interface(incident: Incident, service: CheckedService) -> Verdicts:
     if service.configured.parameters.get("nic"):
         yield from _of_address(incident, service, "no-interface")
 
@@ -107,7 +117,7 @@ def _interface_names(incident: Incident) -> Verdicts:
         if len(names) <= 1:
             yield PASSED if len(last_networks(incident)) > 1 else Lacks("ip_addr.txt")
             continue
-        yield Fault(
+        yield Violation(
             "differ",
             [resource.parameter_sources["ip"], *(source for _, source in found.values())],
             [networking.CONNECTED_ROUTE.given(ip=address)],
@@ -119,7 +129,7 @@ def _interface_names(incident: Incident) -> Verdicts:
 
 
 @_of_each_service("agents-installed")
-def _agents_installed(incident: Incident, service: Service) -> Verdicts:
+def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
     name, agent, cib = service.configured.id, service.configured.agent, scheduled(incident)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
@@ -134,11 +144,11 @@ def _agents_installed(incident: Incident, service: Service) -> Verdicts:
         sources = [cib.source(refused[node]) for node in nodes]
         steps = [look_again(incident, name, node) for node in nodes]
         level = failing_if(service.has_no_spare_but(nodes))
-        yield Fault("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
+        yield Violation("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
 
 
 @_of_each_service("files-present")
-def _files_present(incident: Incident, service: Service) -> Verdicts:
+def _files_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-path")
     for parameter, path in resource.parameters.items():
@@ -150,11 +160,11 @@ def _files_present(incident: Incident, service: Service) -> Verdicts:
             if len({row.checksum for row in sums.values()}) > 1 and not is_alike and not _is_tested(incident, service):
                 steps = [cluster_daemons.FILE_SUM.given(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
-                yield Fault("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
+                yield Violation("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
 
 
 @_of_each_service("accounts-present")
-def _accounts_present(incident: Incident, service: Service) -> Verdicts:
+def _accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-account")
     for account in filter(None, map(resource.parameters.get, _ACCOUNTS)):
@@ -168,19 +178,19 @@ def _accounts_present(incident: Incident, service: Service) -> Verdicts:
         ):
             ids = on_each({node: str(row.uid) for node, row in known.items()})
             steps = [system.USER.given(name=account)]
-            yield Fault(
+            yield Violation(
                 "ids", [row.source for row in known.values()], steps, resource=resource.id, account=account, values=ids
             )
 
 
 @_of_each_service("certificates")
-def _certificates(incident: Incident, service: Service) -> Verdicts:
+def _certificates(incident: Incident, service: CheckedService) -> Verdicts:
     name = service.configured.id
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
             is_near = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
             yield (
-                Fault("ends", [source], resource=name, node=node, path=path, time=date_and_clock(end_us))
+                Violation("ends", [source], resource=name, node=node, path=path, time=date_and_clock(end_us))
                 if is_near
                 else PASSED
             )
@@ -203,7 +213,7 @@ def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -
 
 
 @_of_each_service("order-of-clients")
-def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
+def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
     wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]
     local = {"localhost", "127.0.0.1", *(address for _, address in addresses(incident))} if wanted else set()
@@ -214,8 +224,8 @@ def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
         for server, listener in servers.items():
             is_ordered = is_tied(incident, "order", name, server) or is_tied(incident, "order", server, name)
             steps = add_order(incident, server, name)
-            level = Level.AT_RISK if _may_be_connected(incident, node, name, port) else Level.ADVICE
-            fault = Fault(
+            level = CheckLevel.AT_RISK if _may_be_connected(incident, node, name, port) else CheckLevel.ADVICE
+            fault = Violation(
                 "none", [source, listener.source], steps, at_most=level, resource=name, first=server, port=str(port)
             )
             yield PASSED if is_ordered else fault

@@ -14,26 +14,26 @@ from ha_report.diagnosis.advice import (
     watch_attributes,
 )
 from ha_report.diagnosis.checks.cluster import TWO, clone_of, full_nodes, is_whole, meta_of, needs_configuration, using
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, check, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdict, Verdicts, Violation, check, failing_if
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
-from ha_report.incident.configuration_lookups import machine_facts, properties_of, property_source
-from ha_report.incident.constraints import is_tied, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
+from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.lines.status_lines import line_of as status_line
+from ha_report.incident.model.configuration import ConfiguredResource, DrbdConnection
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import SystemSetting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.status_lines import line_of as status_line
-from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
-from ha_report.placement.moments import scheduled
+from ha_report.placement.cib_at_time import scheduled
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 _CONNECTED = when_used(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
 _HANA = ("SAPHana", "SAPHanaController")
 
 
-def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
+def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, SystemSetting], Source] | None:
     """Return the options of a resource in drbd.conf with those of the common section, and its line; None if unknown."""
     name = resource.parameters.get("drbd_resource")
     sections = [(node, row) for node, facts in machine_facts(incident) for row in facts.drbd_resources]
@@ -44,7 +44,7 @@ def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dic
     return {option.name: option for option in (*common, *own.options)}, own.source
 
 
-def _value(options: dict[str, Setting], name: str, default: str) -> str:
+def _value(options: dict[str, SystemSetting], name: str, default: str) -> str:
     return options[name].value if name in options else default
 
 
@@ -63,7 +63,7 @@ def _drbd_fencing(incident: Incident) -> Verdicts:
             yield PASSED
         else:
             sources = [options["fencing"].source if "fencing" in options else source]
-            yield Fault("no-handler" if has_policy else "none", sources, steps, resource=resource.id)
+            yield Violation("no-handler" if has_policy else "none", sources, steps, resource=resource.id)
 
 
 @check("drbd-protocol", needs_configuration)
@@ -75,7 +75,9 @@ def _drbd_protocol(incident: Incident) -> Verdicts:
             yield PASSED
         else:
             steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
-            yield Fault("asynchronous", [found[0]["protocol"].source], steps, resource=resource.id, protocol=protocol)
+            yield Violation(
+                "asynchronous", [found[0]["protocol"].source], steps, resource=resource.id, protocol=protocol
+            )
 
 
 @check("drbd-state", needs_configuration)
@@ -89,7 +91,7 @@ def _drbd_state(incident: Incident) -> Verdicts:
         yield from faults.values()
 
 
-def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Fault | None:
+def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Violation | None:
     steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
     is_connected = _CONNECTED.match(row.state) is not None
     if row.state == "Unconfigured" or (is_connected and row.disk in ("UpToDate", "Diskless", None)):
@@ -97,10 +99,12 @@ def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Fa
     if row.disk in ("Inconsistent", "Outdated"):
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
         is_last = not is_connected and len(full_nodes(incident)) == TWO and len(using(incident, "drbd")) == 1
-        return Fault(
+        return Violation(
             "stale", [row.source], steps, at_most=failing_if(is_last), node=node, device=row.device, disk=row.disk
         )
-    return None if is_connected else Fault("apart", [row.source], steps, node=node, device=row.device, state=row.state)
+    return (
+        None if is_connected else Violation("apart", [row.source], steps, node=node, device=row.device, state=row.state)
+    )
 
 
 @check("drbd-clone", needs_configuration)
@@ -113,13 +117,15 @@ def _drbd_clone(incident: Incident) -> Verdicts:
         yield PASSED
         is_waived = is_true(resource.parameters.get("ignore_missing_notifications"))
         if not is_waived and not is_true(meta_of(incident, resource, "notify")[0]):
-            yield Fault(
+            yield Violation(
                 "notify", [clone.source], set_clone_meta(incident, resource.id, "notify", "true"), resource=clone.id
             )
         for name in ("clone-node-max", "promoted-node-max", "master-node-max"):
             if (whole_number(clone.meta.get(name)) or 1) > 1:
                 steps = set_clone_meta(incident, resource.id, name, "1")
-                yield Fault("instances", [clone.source], steps, resource=clone.id, setting=f"{name}={clone.meta[name]}")
+                yield Violation(
+                    "instances", [clone.source], steps, resource=clone.id, setting=f"{name}={clone.meta[name]}"
+                )
 
 
 def _shared(incident: Incident) -> list[ConfiguredResource]:
@@ -134,7 +140,7 @@ def _freeze_without_quorum(incident: Incident) -> Verdicts:
         if policy in ("stop", "demote") and is_whole(incident):
             sources = [property_source(incident, "no-quorum-policy"), resource.parameter_sources.get("fstype")]
             steps = set_property(incident, "no-quorum-policy", "freeze")
-            yield Fault(
+            yield Violation(
                 "stops", sources, steps, resource=resource.id, policy=policy, type=resource.parameters["fstype"]
             )
         else:
@@ -150,19 +156,21 @@ def _lock_manager(incident: Incident) -> Verdicts:
         elif managers:
             yield _after_lock_manager(incident, resource, managers[0])
         elif resource.parameters["fstype"] == "gfs2" and incident.cluster.stack != "cman":  # OCFS2 has one of its own
-            yield Fault("none", [resource.source], resource=resource.id)
+            yield Violation("none", [resource.source], resource=resource.id)
     if managers and fencing_is_off(incident):
         sources = [property_source(incident, "fencing-enabled", "stonith-enabled"), managers[0].source]
-        yield Fault("no-fencing", sources, turn_on_fencing(incident), resource=managers[0].id)
+        yield Violation("no-fencing", sources, turn_on_fencing(incident), resource=managers[0].id)
 
 
 def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
     first, then = outermost(incident, manager.id), outermost(incident, resource.id)
     if clone_of(incident, manager.id) is None:
-        return Fault("no-clone", [manager.source], resource=manager.id)
+        return Violation("no-clone", [manager.source], resource=manager.id)
     steps = () if is_tied(incident, "order", then, first) else add_order(incident, first, then)
     steps += () if is_tied(incident, "colocation", then, first) else add_colocation(incident, then, first)
-    return Fault("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
+    return (
+        Violation("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
+    )
 
 
 @check("cloned-file-system", needs_configuration)
@@ -180,7 +188,7 @@ def _cloned_file_system(incident: Incident) -> Verdicts:
         is_refused = kind in (*types["local"], *types["writable"])  # newer agents know more shared types
         sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(incident, clone.id)]
         level = failing_if(is_refused)
-        yield Fault(
+        yield Violation(
             "forced" if is_forced else "refused", sources, steps, at_most=level, resource=resource.id, type=kind
         )
 
@@ -196,9 +204,9 @@ def _hana_replication(incident: Incident) -> Verdicts:
         steps, verify = [sap.HANA_REPLICATION.given(sid=sid)], [watch_attributes(incident)]
         if "SFAIL" in states:
             level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
-            yield Fault("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
+            yield Violation("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
         elif "async" in modes and not {"sync", "syncmem"} & modes.keys():
-            yield Fault("asynchronous", [modes["async"]], steps, resource=resource.id)
+            yield Violation("asynchronous", [modes["async"]], steps, resource=resource.id)
         else:
             yield PASSED if "SOK" in states else Lacks("crm_mon.txt")
 

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
-from ha_report.incident.check_result import Level
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.check_result import CheckLevel
 
 Words = dict[str, Any]
 
 
-class Fault:
+class Violation:
     """Something is wrong.  `kind` names a table of the check's texts, and `words` fill these in.
 
     `resource` and `node` are words, too.  The word `count` chooses between the singular and the plural.
@@ -26,7 +26,7 @@ class Fault:
         *,
         resource: str | None = None,
         node: str | None = None,
-        at_most: Level = Level.WILL_FAIL,
+        at_most: CheckLevel = CheckLevel.WILL_FAIL,
         verify: Iterable[str] = (),
         **words: object,
     ) -> None:
@@ -46,7 +46,7 @@ class Passed:
 
 
 PASSED = Passed()
-Verdict = Fault | Lacks | Passed
+Verdict = Violation | Lacks | Passed
 Verdicts = Iterator[Verdict]
 NO_CIB = Lacks("cib.xml")
 # None if a check can be made; else the files that it lacks, which are none if it does not apply.
@@ -73,6 +73,6 @@ def check(name: str, *conditions: Callable[[Incident], Unmet]) -> Callable[[Call
     return lambda look: Check(name, look, conditions)
 
 
-def failing_if(is_proven: object) -> Level:
+def failing_if(is_proven: object) -> CheckLevel:
     """Return the highest level of a fault that makes a failover fail only under a further condition."""
-    return Level.WILL_FAIL if is_proven else Level.AT_RISK
+    return CheckLevel.WILL_FAIL if is_proven else CheckLevel.AT_RISK

@@ -2,25 +2,25 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.incident.configuration_lookups import serves, states_of
+from ha_report.incident.cluster_config.lookups import serves, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.facts.all_facts import fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
-from ha_report.incident.facts.listing import fact_with_id, facts_of, of_resource
-from ha_report.incident.facts.model import Fact, Kind
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import UNPROMOTED
+from ha_report.incident.model.core import UNPROMOTED
+from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FLAPPING
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import Statement, alike, began, ended, recurred, told, told_time
 from ha_report.incident.wording.times import clock_of
 
 _QUOTED = 2  # lines for each sentence
-_ENDS_MATTER = (Kind.ABSENT, Kind.SPLIT, Kind.LINK_DOWN)
-_OF_FENCING = (Kind.FENCING_REQUESTED, *FENCING_RESULTS)
+_ENDS_MATTER = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN)
+_OF_FENCING = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
 
 
 def explaining(finding: Finding, facts: Iterable[Fact | None]) -> Finding:
@@ -78,9 +78,9 @@ def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]
     present = [_with_possible_nodes(incident, fact) for fact in effects if fact.lasts]
     for name in dict.fromkeys(fact.resource for fact in causes if fact.resource):
         present += _state_of(incident, name, effects)
-    held = {(fact.resource, fact.node) for fact in present if fact.kind is Kind.HELD}
-    present = [fact for fact in present if fact.kind is not Kind.BANNED or (fact.resource, fact.node) not in held]
-    if any(fact.kind is Kind.DOWN for fact in present):
+    held = {(fact.resource, fact.node) for fact in present if fact.kind is FactKind.HELD}
+    present = [fact for fact in present if fact.kind is not FactKind.BANNED or (fact.resource, fact.node) not in held]
+    if any(fact.kind is FactKind.DOWN for fact in present):
         failed_on = {fact.node for fact in causes if fact.detail == "start"}
         present += [fact for fact in _unavailable_nodes(incident) if fact.node not in failed_on]
     return sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES)
@@ -88,7 +88,7 @@ def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]
 
 def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
     """Return an unseen resource with the nodes on which it ran, and is not known to have stopped."""
-    if fact.kind is not Kind.UNSEEN or fact.resource is None:
+    if fact.kind is not FactKind.UNSEEN or fact.resource is None:
         return fact
     last = history_of(incident).last(fact.resource)
     nodes = (node for node in whereabouts(incident, fact.resource).possibly if node and last[node].operation != "start")
@@ -98,7 +98,7 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
 def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     """Yield the facts of each thing that happened more than once on a node, or again after a long time."""
     for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
-        places = {(fact.node, fact.others if fact.kind is Kind.LINK_DOWN else ()) for fact in same}
+        places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in same}
         times = [fact.time_us for fact in same if fact.time_us]
         is_spread = bool(times) and max(times) - min(times) > FLAPPING
         if is_spread or sum(fact.occurrences for fact in same) > len(places):
@@ -113,25 +113,29 @@ def _latest(facts: Iterable[Fact]) -> list[Fact]:
 
 
 def _matter(fact: Fact) -> tuple[object, ...]:
-    if fact.kind in (Kind.DOWN, Kind.UNSEEN, *TRANSFERS):
-        return Kind.DOWN, fact.resource
+    if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, *TRANSFERS):
+        return FactKind.DOWN, fact.resource
     if fact.kind in _OF_FENCING:
-        return Kind.FENCED, fact.node
+        return FactKind.FENCED, fact.node
     return fact.kind, fact.resource, fact.node, fact.others
 
 
 def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
     """Yield the effects that are over.  The title tells the causes, and a fencing that its node went down."""
     for fact in effects:
-        if not fact.lasts and fact.id not in causes and fact.kind not in (Kind.ABSENT, Kind.BANNED, Kind.HELD):
+        if (
+            not fact.lasts
+            and fact.id not in causes
+            and fact.kind not in (FactKind.ABSENT, FactKind.BANNED, FactKind.HELD)
+        ):
             yield fact
 
 
 def _over(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]:
     """Yield the effects whose end is news.  That a ban ends when its node restarts is not."""
-    restarted = {fact.node for fact in effects if fact.kind in (Kind.ABSENT, Kind.FENCED)}
+    restarted = {fact.node for fact in effects if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
     for fact in effects:
-        is_lifted = fact.kind is Kind.BANNED and not fact.lasts and fact.node not in restarted
+        is_lifted = fact.kind is FactKind.BANNED and not fact.lasts and fact.node not in restarted
         if is_lifted or (fact.kind in _ENDS_MATTER and is_recovery(incident, fact)):
             yield fact
 
@@ -141,9 +145,9 @@ def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Ite
     arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
     lasting = _lasting(incident, resource)
     replicas = {row.node for row in states_of(incident, resource) if row.role in UNPROMOTED}
-    is_promoted = any(fact.kind is Kind.PROMOTED for fact in lasting)
+    is_promoted = any(fact.kind is FactKind.PROMOTED for fact in lasting)
     for fact in lasting:
-        if fact.kind is not Kind.RAN:
+        if fact.kind is not FactKind.RAN:
             yield fact
         elif not is_promoted and fact.node in replicas:
             yield fact._replace(detail=UNPROMOTED_RUN)
@@ -153,9 +157,11 @@ def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Ite
 
 @per_incident
 def _lasting(incident: Incident, resource: str) -> list[Fact]:
-    return [fact for fact in of_resource(incident, resource, Kind.RAN, Kind.PROMOTED, Kind.HELD) if fact.lasts]
+    return [
+        fact for fact in of_resource(incident, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD) if fact.lasts
+    ]
 
 
 @per_incident
 def _unavailable_nodes(incident: Incident) -> list[Fact]:
-    return [fact for fact in facts_of(incident, Kind.ABSENT, Kind.STANDBY, Kind.MAINTENANCE) if fact.lasts]
+    return [fact for fact in facts_of(incident, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE) if fact.lasts]

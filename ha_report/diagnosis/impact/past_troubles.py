@@ -1,13 +1,13 @@
 """Fits the steps of a finding to the present: none at a price if its trouble is over, else which of them restore a service."""
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.subjects import affected_nodes, affected_resources
+from ha_report.diagnosis.claims.subjects import affected_nodes, affected_resources
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident
-from ha_report.incident.phrases import clock
+from ha_report.incident.results.finding import Finding, Topic
+from ha_report.incident.wording.phrases import clock
 from ha_report.translation import Phrase
 
 _STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting

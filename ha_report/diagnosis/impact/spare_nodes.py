@@ -4,18 +4,18 @@ import re
 from collections.abc import Collection, Iterator
 
 from ha_report.diagnosis.advice import clear_bans, node_command
-from ha_report.diagnosis.investigation.faults.start import start_faults
+from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failover
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import CLONES, failure_timeout_of, parents_of, properties_of
+from ha_report.incident.cluster_config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import is_node_up, whereabouts
-from ha_report.incident.history.present import is_forgotten
+from ha_report.incident.history.remaining_effects import is_forgotten
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures_at
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.operations.folded_failures import failures_at
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Part
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 

@@ -4,16 +4,16 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from ha_report.files.private_words import ON_FILES
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import CHANGED, COMMAND, FILE, PACKAGE, Change
-from ha_report.incident.changes.listing import changes_of
-from ha_report.incident.configuration_lookups import configured_resources
+from ha_report.files.sudo_arguments import ON_FILES
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
+from ha_report.incident.cluster_config.lookups import configured_resources
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.system_log import lines_up_to
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.tolerances import PACKAGE_INSTALLED
 from ha_report.times import SECOND

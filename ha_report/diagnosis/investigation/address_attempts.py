@@ -6,16 +6,16 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import from_run_start, when_used
-from ha_report.incident.addresses import is_address
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.ip_addresses import is_address
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of, network_at
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import agent_message, failures_at, is_complete, lines_of_agent
+from ha_report.incident.operations.folded_failures import agent_message, failures_at, is_complete, lines_of_agent
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import ADDRESS_RESTARTED
 from ha_report.translation import Phrase
 

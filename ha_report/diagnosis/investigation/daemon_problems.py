@@ -10,12 +10,12 @@ from ha_report.diagnosis.investigation.symptom_match import has_usable_values
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, between, events_of, file_rank, written_by
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.nodes.members_left import label_of, node_names
-from ha_report.incident.phrases import without_loose_end
+from ha_report.incident.nodes.membership_changes import label_of, node_names
 from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTS, LATEST_JOIN, START_OR_STOP_NOTICED
+from ha_report.incident.wording.phrases import without_loose_end
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND

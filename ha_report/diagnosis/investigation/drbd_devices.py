@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.incident.configuration import DrbdConnection
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.model.configuration import DrbdConnection
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
 
 # DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand.
 GIVEN_UP = "StandAlone"

@@ -2,26 +2,31 @@
 
 from collections.abc import Sequence
 
-from ha_report.diagnosis.investigation.before import failure_before, job_before
-from ha_report.diagnosis.investigation.endings import EndedBy, service_end
+from ha_report.diagnosis.investigation.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.investigation.error_classes import class_row, classified, values_of
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
-from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, HypothesisStatus
 from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
-from ha_report.diagnosis.investigation.row_hypotheses import row_hypotheses
-from ha_report.diagnosis.investigation.row_search import row_for
-from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
+from ha_report.diagnosis.investigation.preceding_events import failure_before, job_before
+from ha_report.diagnosis.investigation.program_messages import (
+    MessageOrigin,
+    ProgramMessage,
+    statement_with,
+    statements_of,
+)
+from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end
+from ha_report.diagnosis.investigation.symptom_hypotheses import row_hypotheses
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_of_any_program, symptom_in_messages
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.diagnosis.investigation.symptom_search import row_for
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
-from ha_report.incident.model import has_name
+from ha_report.incident.lines.message_form import LogLevel, Weight, clause_of, is_general, is_mentioned
+from ha_report.incident.model.core import has_name
 from ha_report.incident.operations.failure_wording import exited_with, reported_reason
-from ha_report.incident.trouble import Trouble, TroubleKind
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
 from ha_report.translation import Phrase
 
@@ -52,15 +57,15 @@ def explain(
     reason = _reason(incident, trouble)
     leads = _new_leads(incident, trouble, known, of_rule)
     quoted = _worth_quoting(trouble, stated, leads)
-    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.status is not Status.SHOWN else quoted)
+    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.status is not HypothesisStatus.SHOWN else quoted)
     faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
-    fault = _naming(faults[0], said) if faults and faults[0].status is not Status.OPEN else None
+    fault = _naming(faults[0], said) if faults and faults[0].status is not HypothesisStatus.OPEN else None
     is_known = known is not None and not _restates(known)
     if fault and is_known and fault.only_locates and not fault.clause:
         fault = fault._replace(fix=())  # the row says what to do
     cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else stated
-    has_reason = any(line.weight is Weight.REASON and line.origin is Origin.SERVICE for line in quoted)
-    is_open = fault is None and not is_known and not has_reason and stated.status is not Status.SHOWN
+    has_reason = any(line.weight is Weight.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
+    is_open = fault is None and not is_known and not has_reason and stated.status is not HypothesisStatus.SHOWN
     before = (_of_earlier(incident, trouble, of_rule.confidence) or job_before(incident, trouble)) if is_open else None
     if before and before.clause:
         cause = fault = before
@@ -91,7 +96,12 @@ def _of_earlier(incident: Incident, trouble: Trouble, confidence: str) -> Hypoth
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
     earlier = failure_before(incident, trouble)
     found = explain(incident, earlier, Hypothesis(Basis.RULE, "possible", "")) if earlier else None
-    if found is None or found.cause.basis is Basis.RULE or found.cause.status is Status.OPEN or _restates(found.cause):
+    if (
+        found is None
+        or found.cause.basis is Basis.RULE
+        or found.cause.status is HypothesisStatus.OPEN
+        or _restates(found.cause)
+    ):
         return None
     cause = found.cause
     return cause._replace(
@@ -120,65 +130,69 @@ def _general_words(found: FoundSymptom | None) -> str | None:
 
 def _as_sure_as_its_words(known: Hypothesis, found: FoundSymptom, of_rule: Hypothesis) -> Hypothesis:
     """Return the hypothesis of a row with the confidence that its message gives it."""
-    if known.status is Status.SHOWN and _general_words(found):
+    if known.status is HypothesisStatus.SHOWN and _general_words(found):
         return known._replace(confidence="likely")
     return (
         known._replace(confidence=of_rule.confidence)
-        if known.time_helps and known.status is not Status.SHOWN
+        if known.time_helps and known.status is not HypothesisStatus.SHOWN
         else known
     )
 
 
-def _reason(incident: Incident, trouble: Trouble) -> Statement | None:
+def _reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
     if trouble.failure is None:
-        return next((line for line in leads_of(incident, trouble) if line.origin is Origin.AGENT), None)
+        return next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.AGENT), None)
     words = reported_reason(incident, trouble.failure)
-    return statement_with(incident, trouble, words)._replace(words=words, origin=Origin.AGENT) if words else None
+    return statement_with(incident, trouble, words)._replace(words=words, origin=MessageOrigin.AGENT) if words else None
 
 
-def _new_leads(incident: Incident, trouble: Trouble, known: Hypothesis | None, of_rule: Hypothesis) -> list[Statement]:
+def _new_leads(
+    incident: Incident, trouble: Trouble, known: Hypothesis | None, of_rule: Hypothesis
+) -> list[ProgramMessage]:
     """Return the best leads, without the message of the row and the lines on which the rule rests."""
     row = known.row if known and known.row and not (known.row.error_class and known.row.restates) else None
     leads = (line for line in leads_of(incident, trouble) if not (row and row.regex and row.pattern.search(line.words)))
     leads = (line for line in leads if _concerns(incident, trouble, line))
-    return [line for line in leads if row or line.origin is Origin.AGENT or line.source not in of_rule.sources][
+    return [line for line in leads if row or line.origin is MessageOrigin.AGENT or line.source not in of_rule.sources][
         :_MOST_LEADS
     ]
 
 
-def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[Statement]) -> tuple[Statement, ...]:
+def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[ProgramMessage]) -> tuple[ProgramMessage, ...]:
     """Return the best lead if it tells more than the hypothesis does; a service can survive its first error, so also its last."""
     if not leads or (stated.row and not _restates(stated) and not _adds_to_row(trouble, stated, leads[0])):
         return ()
-    lead, later = leads[0], [line for line in leads[1:] if line.origin is Origin.SERVICE]
-    if lead.origin is Origin.SERVICE and lead.level is not Level.FATAL and later:
+    lead, later = leads[0], [line for line in leads[1:] if line.origin is MessageOrigin.SERVICE]
+    if lead.origin is MessageOrigin.SERVICE and lead.level is not LogLevel.FATAL and later:
         return lead, max(later, key=lambda line: (line.level, line.time_us, line.source or ()))
     return (lead,)
 
 
 def _other_errors(
-    incident: Incident, trouble: Trouble, reason: Statement | None, of_rule: Hypothesis
-) -> list[Statement]:
+    incident: Incident, trouble: Trouble, reason: ProgramMessage | None, of_rule: Hypothesis
+) -> list[ProgramMessage]:
     """Return the last lines that an agent wrote besides its reason, if that reason is all that is known."""
     if reason is None or not is_mentioned(reason.words, of_rule.clause):
         return []
     lines = (
-        line for line in statements_of(incident, trouble) if line.origin is Origin.AGENT and line.level > Level.LOW
+        line
+        for line in statements_of(incident, trouble)
+        if line.origin is MessageOrigin.AGENT and line.level > LogLevel.LOW
     )
     return [line for line in lines if " " in line.words and not is_mentioned(line.words, reason.words)][-_MOST_QUOTED:]
 
 
-def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: Statement) -> bool:
+def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> bool:
     """Say whether a lead is worth reading beside a row; beside a proved cause, only the service's own reason is."""
-    if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > Origin.AGENT:
+    if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > MessageOrigin.AGENT:
         return False
-    if known.row and known.row.error_class and known.said and known.said.origin is Origin.SERVICE:
+    if known.row and known.row.error_class and known.said and known.said.origin is MessageOrigin.SERVICE:
         return False  # that is the deciding line, and the others follow from it
     is_vague = lead.weight < Weight.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # another row knows it, and lost against this one
-    is_own_reason = lead.origin is Origin.SERVICE and lead.weight is Weight.REASON
-    return known.status is not Status.SHOWN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
+    is_own_reason = lead.origin is MessageOrigin.SERVICE and lead.weight is Weight.REASON
+    return known.status is not HypothesisStatus.SHOWN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
 
 
 def _headline(
@@ -186,9 +200,9 @@ def _headline(
     trouble: Trouble,
     stated: Hypothesis,
     found: FoundSymptom | None,
-    reason: Statement | None,
-    quoted: Sequence[Statement],
-) -> Statement | None:
+    reason: ProgramMessage | None,
+    quoted: Sequence[ProgramMessage],
+) -> ProgramMessage | None:
     """Return the line that belongs in the title, if that names no reason yet."""
     if (
         quoted
@@ -201,39 +215,41 @@ def _headline(
         found and found.symptom.error_class and any(value in stated.clause for value in values_of(words or "").values())
     )
     is_news = words and not is_told and not is_general(words) and not is_mentioned(words, stated.clause)
-    return Statement(None, words, Level.NONE, Origin.PASTE) if words and is_news else None
+    return ProgramMessage(None, words, LogLevel.NONE, MessageOrigin.PASTE) if words and is_news else None
 
 
-def _needs(incident: Incident, trouble: Trouble, stated: Hypothesis, reason: Statement | None, lead: Statement) -> bool:
+def _needs(
+    incident: Incident, trouble: Trouble, stated: Hypothesis, reason: ProgramMessage | None, lead: ProgramMessage
+) -> bool:
     """Say whether the title of a hypothesis needs a lead."""
     if not _is_close(trouble, lead):
         return False
-    is_own_reason = lead.origin <= Origin.AGENT and lead.weight is Weight.REASON
+    is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
     is_final = is_own_reason and trouble.timed_out and has_given_up(incident, trouble)
     if stated.row:
         has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == OPEN_CAUSE
-        is_last_word = has_ended and lead.origin is Origin.SERVICE
-        return _restates(stated) or is_last_word or (is_final and stated.status is not Status.SHOWN)
+        is_last_word = has_ended and lead.origin is MessageOrigin.SERVICE
+        return _restates(stated) or is_last_word or (is_final and stated.status is not HypothesisStatus.SHOWN)
     if trouble.timed_out or trouble.failure is None:
         return is_final
     if reason is None:
-        return lead.origin is not Origin.PASTE or stated.status is Status.OPEN
-    if lead.origin is not Origin.AGENT:
+        return lead.origin is not MessageOrigin.PASTE or stated.status is HypothesisStatus.OPEN
+    if lead.origin is not MessageOrigin.AGENT:
         return is_own_reason or clarity(reason.words) < Clarity.EVENT
     is_only_reason = is_mentioned(reason.words, stated.clause) and not is_mentioned(lead.words, reason.words)
     return is_only_reason and (is_mentioned(reason.words, lead.words) or clarity(reason.words) < Clarity.EVENT)
 
 
-def _is_close(trouble: Trouble, lead: Statement) -> bool:
+def _is_close(trouble: Trouble, lead: ProgramMessage) -> bool:
     """Say whether a lead is close enough for a title: in a long time, some program always complains."""
-    if lead.origin is Origin.BYSTANDER:
+    if lead.origin is MessageOrigin.BYSTANDER:
         return trouble.operation in ("start", None) and not trouble.timed_out
-    return lead.origin is not Origin.KERNEL or lead.weight is Weight.REASON
+    return lead.origin is not MessageOrigin.KERNEL or lead.weight is Weight.REASON
 
 
-def _concerns(incident: Incident, trouble: Trouble, line: Statement) -> bool:
+def _concerns(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:
     """Say whether a line is about a trouble.  In a bundle, that of another program must name something of the resource."""
-    if line.origin is not Origin.BYSTANDER or not (
+    if line.origin is not MessageOrigin.BYSTANDER or not (
         trouble.failure and line.source and line.source.file in incident.gathered
     ):
         return True
@@ -242,11 +258,15 @@ def _concerns(incident: Incident, trouble: Trouble, line: Statement) -> bool:
     return any(has_name(line.words, thing) or line.speaker in thing.split("/") for thing in things)
 
 
-def _to_account_for(stated: Hypothesis, reason: Statement | None, leads: Sequence[Statement]) -> list[Statement]:
+def _to_account_for(
+    stated: Hypothesis, reason: ProgramMessage | None, leads: Sequence[ProgramMessage]
+) -> list[ProgramMessage]:
     """Return the lines by which a fault can be the cause.  Beside an error of a known class, no other class counts."""
     first = stated.said if stated.row and not _restates(stated) else reason
-    lines = [line for line in (first, *leads[:1], *(line for line in leads if line.origin <= Origin.AGENT)) if line]
-    if first and first.origin is Origin.SERVICE and class_row(first.words):
+    lines = [
+        line for line in (first, *leads[:1], *(line for line in leads if line.origin <= MessageOrigin.AGENT)) if line
+    ]
+    if first and first.origin is MessageOrigin.SERVICE and class_row(first.words):
         errors = classified(first.words).errors
         return [line for line in lines if classified(line.words).errors <= errors]
     return lines
@@ -261,7 +281,7 @@ def _with_end(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypoth
     return known._replace(clause=exited_with(end.status), cause="", sources=sources)
 
 
-def _naming(fault: Hypothesis, lines: Sequence[Statement]) -> Hypothesis:
+def _naming(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
     """Return a fault with the first line that names the faulty thing."""
     names = fault.thing or "", (fault.thing or "").rpartition("/")[2]
     return fault._replace(said=next((line for name in names for line in lines if name in line.words), None))
@@ -272,9 +292,9 @@ def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypot
     if fault and (other.key == fault.key or (other.only_locates and not other.clause)):
         return False
     if fault is None:
-        return stated.status is not Status.SHOWN
+        return stated.status is not HypothesisStatus.SHOWN
     differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)
-    return other.status is Status.SHOWN or (fault.status is not Status.SHOWN and differs)
+    return other.status is HypothesisStatus.SHOWN or (fault.status is not HypothesisStatus.SHOWN and differs)
 
 
 def _of_other_programs(incident: Incident, trouble: Trouble) -> list[Hypothesis]:

@@ -6,39 +6,39 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 
 from ha_report.diagnosis.advice import Command, is_command
-from ha_report.diagnosis.investigation.before import onset_of
+from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
-from ha_report.diagnosis.investigation.faults.obstacles import (
+from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
+from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
+from ha_report.diagnosis.investigation.faults.paths import path_faults
+from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults
+from ha_report.diagnosis.investigation.faults.runtime_blockers import (
     firewall_faults,
     lock_faults,
     stopped_processes,
     variable_faults,
 )
-from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
-from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
-from ha_report.diagnosis.investigation.faults.paths import path_faults
-from ha_report.diagnosis.investigation.faults.settings import old_values, setting_faults
-from ha_report.diagnosis.investigation.faults.software import software_faults
-from ha_report.diagnosis.investigation.faults.spare_answer import unmet_needs
+from ha_report.diagnosis.investigation.faults.service_config import old_values, setting_faults
+from ha_report.diagnosis.investigation.faults.spares.unmet_needs import unmet_needs
+from ha_report.diagnosis.investigation.faults.systemd_and_kernel import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
-from ha_report.diagnosis.investigation.leads import leads_of
-from ha_report.diagnosis.investigation.statements import Origin, statements_of
-from ha_report.incident import troubles
-from ha_report.incident.addresses import is_address
-from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.finding import Part
+from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, statements_of
+from ha_report.incident.cluster_config.ip_addresses import is_address
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
-from ha_report.incident.history.stays import stays_of
+from ha_report.incident.history.run_intervals import stays_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import status_of
-from ha_report.incident.operations.failures import failures_of_resource
-from ha_report.incident.phrases import listed
-from ha_report.incident.trouble import Trouble, TroubleKind
+from ha_report.incident.operations.folded_failures import failures_of_resource
+from ha_report.incident.results.finding import Part
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
@@ -61,7 +61,9 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
         return ()
     if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
         return ()
-    lines = [line.words for line in statements_of(incident, trouble) if line.origin <= Origin.AGENT][-_MOST_LINES:]
+    lines = [line.words for line in statements_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][
+        -_MOST_LINES:
+    ]
     parameters = parameters_of(incident, trouble.resource or "") or {}
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
@@ -118,7 +120,9 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
 def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
     """Return for each node the last failure of a resource, if that lasts."""
     last_ones = {failure.node: failure for failure in failures_of_resource(incident, resource)}
-    return {node: trouble for node, last in last_ones.items() if (trouble := troubles.of_failure(incident, last)).lasts}
+    return {
+        node: trouble for node, last in last_ones.items() if (trouble := from_failures.of_failure(incident, last)).lasts
+    }
 
 
 @per_incident

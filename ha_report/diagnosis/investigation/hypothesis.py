@@ -3,16 +3,16 @@
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.statements import Statement
-from ha_report.incident.finding import Part
-from ha_report.incident.model import Source
-from ha_report.incident.trouble import Trouble
+from ha_report.diagnosis.investigation.program_messages import ProgramMessage
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.finding import Part
+from ha_report.incident.troubles.model import Trouble
 from ha_report.knowledge.model import OPEN_CAUSE, Symptom
 
 RULED_OUT = "ruled out"  # instead of a confidence
 
 
-class Status(IntEnum):
+class HypothesisStatus(IntEnum):
     """What the files say of a hypothesis, the strongest first."""
 
     SHOWN = 0  # the message itself states it, or a message and a fact agree
@@ -22,11 +22,11 @@ class Status(IntEnum):
 
 
 _STATUSES = {
-    "certain": Status.SHOWN,
-    OPEN_CAUSE: Status.INFERRED,
-    "likely": Status.INFERRED,
-    "possible": Status.OPEN,
-    RULED_OUT: Status.RULED_OUT,
+    "certain": HypothesisStatus.SHOWN,
+    OPEN_CAUSE: HypothesisStatus.INFERRED,
+    "likely": HypothesisStatus.INFERRED,
+    "possible": HypothesisStatus.OPEN,
+    RULED_OUT: HypothesisStatus.RULED_OUT,
 }
 
 
@@ -50,7 +50,7 @@ class Hypothesis(NamedTuple):
     confidence: str
     clause: str  # what is wrong, for a title; empty if the program's own words are the better title
     cause: str = ""  # sentences
-    said: Statement | None = None  # the message on which it rests
+    said: ProgramMessage | None = None  # the message on which it rests
     parts: tuple[Part, ...] = ()  # the facts that bear on it
     sources: tuple[Source, ...] = ()  # further proof
     fix: tuple[str, ...] = ()
@@ -63,7 +63,7 @@ class Hypothesis(NamedTuple):
     time_helps: bool = False  # the operation timed out, and may only have needed longer
 
     @property
-    def status(self) -> Status:
+    def status(self) -> HypothesisStatus:
         """What the files say of it."""
         return _STATUSES[self.confidence]
 
@@ -77,6 +77,6 @@ class Explanation(NamedTuple):
     known: Hypothesis | None = None  # of the row that knows its message, or of that row's confirmed candidate
     fault: Hypothesis | None = None  # that is to be fixed first; it is the cause unless it has no clause
     other_faults: tuple[Hypothesis, ...] = ()  # that are worth a sentence
-    reason: Statement | None = None  # that its agent gave
-    leads: tuple[Statement, ...] = ()  # that are worth quoting, the best first
-    headline: Statement | None = None  # the line that belongs in the title, as that names no reason
+    reason: ProgramMessage | None = None  # that its agent gave
+    leads: tuple[ProgramMessage, ...] = ()  # that are worth quoting, the best first
+    headline: ProgramMessage | None = None  # the line that belongs in the title, as that names no reason

@@ -1,11 +1,11 @@
 """Finds the location constraint that would allow a resource on a node, but for a typing error in the node's name."""
 
-from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of
+from ha_report.incident.cluster_config.lookups import configurations, known_nodes, parents_of
+from ha_report.incident.cluster_config.typos import similar_names
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.history.last_state import lists_nodes
 from ha_report.incident.incident import Incident
-from ha_report.incident.typing_errors import similar_names
+from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
 from ha_report.translation import Phrase
 
 

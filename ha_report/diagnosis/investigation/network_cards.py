@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
 from ha_report.translation import Phrase
 
 _OFFLOADS = Phrase(

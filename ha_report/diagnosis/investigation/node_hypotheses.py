@@ -6,19 +6,19 @@ from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.advice.absent_nodes import find_out, look_at_stall
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode
 from ha_report.incident.facts.model import lines
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.boot_ends import BootEnd, Ending, panic_of
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
-from ha_report.incident.node_trouble import NodeTrouble
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import Panic
 from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of, token_timeout
-from ha_report.incident.system_facts import Panic
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
+from ha_report.incident.troubles.model import Trouble
 from ha_report.translation import Phrase
 
 WHY_FROZEN = Phrase(
@@ -51,7 +51,7 @@ def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]
         yield Hypothesis(Basis.FAULT, "certain", request.reason, sources=lines(*request.sources), thing=request.reason)
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _of_panic(node, panic)
-    elif end and end.how is Ending.WATCHDOG:
+    elif end and end.how is ShutdownKind.WATCHDOG:
         yield _of_watchdog(end)
 
 

@@ -12,20 +12,20 @@ from itertools import chain, islice
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
+from ha_report.incident.cluster_config.service_names import is_one_of
 from ha_report.incident.event_lookups import OF_MACHINE
-from ha_report.incident.history.overtaken import has_worked, is_overtaken
+from ha_report.incident.history.later_recovery import has_worked, is_overtaken
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.message_form import is_complaint, shape_of
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
-from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
-from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
+from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of, stamps_of
+from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
 from ha_report.incident.nodes.ended_units import is_about_other_unit
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.service_names import is_one_of
+from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
+from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 from ha_report.times import SECOND
@@ -70,7 +70,7 @@ class PastedLine(NamedTuple):
     clarity: int
     agent: str | None = None  # that wrote it: agents log as "pgsql(r_db)[123]"
     event: Event | None = None  # that the parsers made of it
-    stamp: Stamp | None = None  # between lines that have a time, that of the next one
+    stamp: PartialTimestamp | None = None  # between lines that have a time, that of the next one
     latest_us: int | None = None  # it was not written after this time
 
     @property
@@ -107,13 +107,13 @@ def open_lines(incident: Incident) -> list[PastedLine]:
     return list(found.values())
 
 
-def lines_before(incident: Incident, stamps: Iterable[Stamp], length_s: int) -> list[PastedLine]:
+def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
     """Return the `pasted_lines` from so long before one of some times until that time, and those without a time."""
     lines, index = pasted_lines(incident), _by_minute(incident)
     found = set(index.get(None, ()))
     for stamp in stamps:
         for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
-            keys = (Stamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
+            keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
             near = (number for key in keys for number in index.get(key, ()))
             found |= {
                 number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
@@ -122,8 +122,8 @@ def lines_before(incident: Incident, stamps: Iterable[Stamp], length_s: int) -> 
 
 
 @per_incident
-def _by_minute(incident: Incident) -> dict[Stamp | None, list[int]]:
-    found: dict[Stamp | None, list[int]] = defaultdict(list)
+def _by_minute(incident: Incident) -> dict[PartialTimestamp | None, list[int]]:
+    found: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
     for number, line in enumerate(pasted_lines(incident)):
         minute = line.stamp and _minute_of(line.stamp)
         for key in (minute, minute._replace(day=_ANY_DAY)) if minute else (None,):
@@ -136,7 +136,7 @@ def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedL
 
     If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
     """
-    failed = [troubles.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
+    failed = [from_failures.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
     is_alive = has_worked(incident)
     of_cluster = (line.stamp for line in lines if line.is_of_cluster and (line.is_sure or not is_alive))
@@ -159,7 +159,7 @@ def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
     return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= latest_us
 
 
-def _ends(incident: Incident) -> Iterator[Stamp | None]:
+def _ends(incident: Incident) -> Iterator[PartialTimestamp | None]:
     """Yield the last time of each file that does not end long before the others."""
     for entry in incident.inputs:
         if is_at_the_end(incident, entry.last_time_us):
@@ -167,7 +167,7 @@ def _ends(incident: Incident) -> Iterator[Stamp | None]:
             yield from (stamp_of(line.text) for line in islice(timed, 1))
 
 
-def _minute_of(stamp: Stamp) -> Stamp:
+def _minute_of(stamp: PartialTimestamp) -> PartialTimestamp:
     return stamp._replace(second=stamp.second // 60 * 60)
 
 
@@ -204,7 +204,9 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, event, stamp, latest_us)
 
 
-def _dated(incident: Incident, entry: InputFile) -> list[tuple[Evidence, Event | None, Stamp | None, int | None]]:
+def _dated(
+    incident: Incident, entry: InputFile
+) -> list[tuple[Evidence, Event | None, PartialTimestamp | None, int | None]]:
     """Return the lines of a file that may tell something, each with its event, its written time, and the time of the next event."""
     events = _events_by_line(incident).get(entry.path, {})
     lines = pasted_text(incident)[entry.path]

@@ -7,9 +7,9 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
 from ha_report.incident.lines.message_form import is_general
-from ha_report.incident.phrases import clean, without_loose_end
-from ha_report.incident.service_names import SERVICE_CLASSES
+from ha_report.incident.wording.phrases import clean, without_loose_end
 from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase

@@ -4,17 +4,17 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.investigation.activities import is_file_change
-from ha_report.diagnosis.investigation.before import job_before
-from ha_report.diagnosis.investigation.endings import was_ended_from_outside
-from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE, fitted, with_occasion
 from ha_report.diagnosis.investigation.hypothesis import Basis
+from ha_report.diagnosis.investigation.preceding_events import job_before
+from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, fitted, with_occasion
 from ha_report.diagnosis.investigation.triggers import Trigger, trigger_of
-from ha_report.incident.changes.change import FILE
+from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.phrases import clock
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import clock
 from ha_report.knowledge.model import OPEN_CAUSE
 from ha_report.translation import Phrase
 

@@ -9,23 +9,23 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.activities import Activity, activities_before, is_file_change, was_running
-from ha_report.diagnosis.investigation.before import onset_of
-from ha_report.diagnosis.investigation.endings import service_end, was_ended_from_outside
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, class_row, classified, subjects_of
+from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import COMMAND, PACKAGE
-from ha_report.incident.history.stays import stays_of
+from ha_report.incident.changes.model import COMMAND, PACKAGE
+from ha_report.incident.history.run_intervals import stays_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.model import OcfRc, Source, has_name
+from ha_report.incident.model.core import OcfRc, Source, has_name
 from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.tolerances import TRIGGER_ACTS
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.troubles.model import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

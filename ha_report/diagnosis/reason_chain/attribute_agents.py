@@ -6,11 +6,11 @@ Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, system, watch_attributes
-from ha_report.diagnosis.reason_chain.firewalls import blocked_pings
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import agent_type, configured_resources, machine_facts
+from ha_report.diagnosis.reason_chain.blocked_connections import blocked_pings
+from ha_report.incident.cluster_config.lookups import agent_type, configured_resources, machine_facts
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.phrases import alternatives
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.wording.phrases import alternatives
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 

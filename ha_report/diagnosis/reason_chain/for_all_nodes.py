@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from ha_report.incident.grouping import grouped
-from ha_report.incident.phrases import listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.translation import with_words
 

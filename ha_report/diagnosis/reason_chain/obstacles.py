@@ -6,20 +6,20 @@ A failure explains why a resource stopped.  These reasons explain why it stays d
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.for_all_nodes import merged
 from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
+from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.moments import latest
 from ha_report.placement.reasons.pasted import not_listed, shown_reasons
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, links_of, without_dependencies
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
 
 _MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
 _AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
@@ -112,7 +112,7 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
     return _of_answers(incident, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")])
 
 
-def _of_answers(incident: Incident, answers: list[Answer]) -> Obstacles:
+def _of_answers(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
     state, firsts = latest(incident), [_deciding(answer) for answer in answers]
     roots = dict.fromkeys(root for reason in firsts for root in without_dependencies(reason))
     failed = any(is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason))
@@ -121,7 +121,7 @@ def _of_answers(incident: Incident, answers: list[Answer]) -> Obstacles:
     return Obstacles(state.file if state else "", chains, failed, links)
 
 
-def _deciding(answer: Answer) -> Reason:
+def _deciding(answer: PlacementAnswer) -> Reason:
     """Return the reason to tell for a node: its state does not matter if the resource is not meant for it."""
     first = answer.reasons[0]
     return next(filter(is_by_design, answer.reasons), first) if first.node == answer.node else first

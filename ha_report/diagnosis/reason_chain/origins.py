@@ -5,26 +5,26 @@ from collections.abc import Callable, Iterator
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
+from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
-from ha_report.diagnosis.reason_chain.firewalls import blocked_quorum_server
 from ha_report.diagnosis.reason_chain.for_all_nodes import merged
-from ha_report.incident.configuration_lookups import known_nodes, parameters_of, stack_facts
+from ha_report.diagnosis.why.remedies import is_after_failure, remedies
+from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
-from ha_report.incident.facts.listing import facts_of, of_resource
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.model import has_name
+from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.phrases import shortened
+from ha_report.incident.wording.phrases import shortened
 from ha_report.placement.cib.values import is_true
+from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import NO_OWNER
-from ha_report.placement.moments import latest
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, shown_name
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, shown_name
 from ha_report.translation import Phrase
 
 _DEEPEST = 8  # links; a rule can ban the very resource that sets its attribute
@@ -40,7 +40,7 @@ def followed(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
 
 
 @per_incident
-def latest_answers(incident: Incident, name: str) -> list[Answer]:
+def latest_answers(incident: Incident, name: str) -> list[PlacementAnswer]:
     """Return the scheduler's answers for a resource in the newest CIB; none without one."""
     state = latest(incident)
     return state.explainer().answers(name) if state else []
@@ -103,7 +103,7 @@ def _not_measured(incident: Incident, setter: str, reason: Reason, *, is_stopped
 def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the agent's last warning since the last promotion that names the node, or else that it logged there."""
     name, node = reason.resource or "", reason.node or ""
-    starts = (fact.span[0] for fact in of_resource(incident, name, Kind.RAN) if fact.node == node)
+    starts = (fact.span[0] for fact in of_resource(incident, name, FactKind.RAN) if fact.node == node)
     since_us = max([last_promotion_us(incident, name), *starts])
     warnings = events_about(incident, [name], "agent-warning", "agent-error")
     recent = [event for event in warnings if time_or_end(event) >= since_us]
@@ -116,7 +116,7 @@ def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
 def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
     state, ticket = latest(incident), reason.name or ""
     recorded = state.situation.moment.tickets.get(ticket, {}) if state else {}
-    held = (fact.span[0] for fact in facts_of(incident, Kind.TICKET) if fact.detail == ticket)
+    held = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
@@ -201,7 +201,7 @@ def _of_connection(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield why the connection to a remote node is down, or the resource in which a guest node runs."""
     name = reason.resource or ""
     causes = _why_stopped(incident, name)
-    since_us = max((fact.span[0] for fact in of_resource(incident, name, Kind.RAN)), default=0)
+    since_us = max((fact.span[0] for fact in of_resource(incident, name, FactKind.RAN)), default=0)
     own = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
         yield from (_report(incident, problem) for problem in own if time_or_end(problem.events[-1]) >= since_us)

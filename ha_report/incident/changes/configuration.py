@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import ADDED, RESOURCE, SETTING, Change
+from ha_report.incident.changes.cib_diffs import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.limits import MOST_CIBS
-from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
+from ha_report.incident.changes.model import ADDED, RESOURCE, SETTING, Change
 from ha_report.incident.changes.revisions import Saved, saved_configurations
 from ha_report.incident.changes.tree import Tree
 from ha_report.incident.incident import Incident

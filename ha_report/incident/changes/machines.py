@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
+from ha_report.incident.changes.model import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.node_system import PathStatus, SystemFacts
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import PathStatus, SystemFacts
 from ha_report.incident.tolerances import FILE_INSTALLED
 from ha_report.times import SECOND
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from ha_report.incident.changes.change import ADDED, DELETED, OF_CONFIGURATION, TICKET, Change, differ
+from ha_report.incident.changes.model import ADDED, DELETED, OF_CONFIGURATION, TICKET, Change, differ
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:

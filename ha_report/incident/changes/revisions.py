@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Revision, Source
+from ha_report.incident.model.core import Revision, Source
 from ha_report.incident.tolerances import ZONES_APART
 from ha_report.times import SECOND, microseconds
 

@@ -4,12 +4,12 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import RULE, TICKET, Change
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.changes.model import RULE, TICKET, Change
+from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Source
 from ha_report.incident.tolerances import STATUS_AGE
 from ha_report.times import microseconds
 
@@ -49,7 +49,7 @@ def _logged_tickets(incident: Incident) -> Iterator[Change]:
     events = [event for event in events_of(incident, "ticket-changed") if event.time_us is not None]
     if not events:
         return
-    from ha_report.incident.changes.patches import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
+    from ha_report.incident.changes.cib_diffs import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
 
     read_ahead(incident, events)
     for event in events:

@@ -7,7 +7,8 @@ from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import (
+from ha_report.incident.changes.cib_diffs import CREATE, DELETE, Edit, Path
+from ha_report.incident.changes.model import (
     ADDED,
     CHANGED,
     CONSTRAINT,
@@ -19,11 +20,10 @@ from ha_report.incident.changes.change import (
     differ,
     quoted,
 )
-from ha_report.incident.changes.patches import CREATE, DELETE, Edit, Path
-from ha_report.incident.cib_tree import Element as CibElement
+from ha_report.incident.cluster_config.cib_tree import Element as CibElement
 from ha_report.incident.crm_shell.syntax import SECTIONS, SETTINGS, in_one_line
 from ha_report.incident.crm_shell.words import RESOURCES
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 
 _Key = tuple[str, str | None]  # tag and id
 _RESOURCES = frozenset({*RESOURCES, "template"})

@@ -2,29 +2,29 @@
 
 from collections.abc import Collection, Iterable
 
-from ha_report.incident.configuration_lookups import primitives_in
-from ha_report.incident.facts.listing import facts_of, of_resource
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.incident import Incident
 
 
-def lasting(incident: Incident, *kinds: Kind) -> list[Fact]:
+def lasting(incident: Incident, *kinds: FactKind) -> list[Fact]:
     """Return the facts of some kinds that hold at the end."""
     return [fact for fact in facts_of(incident, *kinds) if fact.lasts]
 
 
-def of_services(incident: Incident, names: Iterable[str], *kinds: Kind) -> list[Fact]:
+def of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return all facts of some kinds on resources, or on the members of groups and clones."""
     members = (member for name in names for member in primitives_in(incident, name))
     return [fact for member in members for fact in of_resource(incident, member, *kinds)]
 
 
-def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: Kind) -> list[Fact]:
+def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return those of `of_services` that hold at the end."""
     return [fact for fact in of_services(incident, names, *kinds) if fact.lasts]
 
 
-def lasting_of_nodes(incident: Incident, nodes: Collection[str], *kinds: Kind) -> list[Fact]:
+def lasting_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of some kinds that hold for nodes at the end."""
     return [fact for fact in lasting(incident, *kinds) if fact.node in nodes]
 

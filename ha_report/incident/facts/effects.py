@@ -2,24 +2,24 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from ha_report.incident.constraints import tied_to, ties
+from ha_report.incident.cluster_config.constraint_graph import tied_to, ties
 from ha_report.incident.event_lookups import TimeIndex
-from ha_report.incident.facts.listing import during, facts_of, following, of_resource
-from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.all_facts import during, facts_of, following, of_resource
+from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.model import Cause
-from ha_report.incident.history.waiting import waiting_for
+from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.tolerances import CLOCKS, FENCING_DEVICE, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
 
-OUTAGES = (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED)
-TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
-FENCING_RESULTS = (Kind.FENCED, Kind.FENCING_FAILED, Kind.FENCING_CONFIRMED)
+OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
+TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
+FENCING_RESULTS = (FactKind.FENCED, FactKind.FENCING_FAILED, FactKind.FENCING_CONFIRMED)
 ON_PURPOSE = ("disabled", "removed")  # how an outage came about that is none
-_BY_SCHEDULER = (Cause.DEPENDENCY.value, Cause.PLACEMENT.value, None)
+_BY_SCHEDULER = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
 
 
 def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
@@ -38,11 +38,11 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
     """Say whether a fact has ended for the better: a split or a broken link also ends when a node goes down."""
     if fact.end is None or fact.end.latest_us is None:
         return False
-    if fact.kind is Kind.ABSENT:
+    if fact.kind is FactKind.ABSENT:
         return True
     nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
     span = (fact.end.earliest_us or fact.end.latest_us) - CLOCKS, fact.end.latest_us + CLOCKS
-    gone = during(incident, span, Kind.ABSENT, Kind.FENCED)
+    gone = during(incident, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
         each.node in nodes and (order_of(each) >= span[0] or each.span[1] > span[1] + NEW_MEMBERSHIP) for each in gone
     )
@@ -50,22 +50,24 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
 
 def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     """Yield what a failure led to, and the outage that it prolonged."""
-    yield from following(incident, failure, *OUTAGES, Kind.BANNED, Kind.HELD, Kind.STANDBY, Kind.FENCING_REQUESTED)
+    yield from following(
+        incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
+    )
     for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
         if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
             yield outage
     if failure.time_us and (failure.detail == "stop" or failure.id in _blamed_for_fencing(incident)):
         span = failure.time_us, failure.span[1] + FENCING_DEVICE
-        fencings = during(incident, span, Kind.FENCING_REQUESTED, *FENCING_RESULTS)
+        fencings = during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
 
 def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
     """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
-    yield from following(incident, outage, *TRANSFERS, Kind.HELD)
-    if outage.lasts and outage.how != Cause.DEPENDENCY.value:
+    yield from following(incident, outage, *TRANSFERS, FactKind.HELD)
+    if outage.lasts and outage.how != PeriodCause.DEPENDENCY.value:
         yield from _of_waiting(incident, outage)
-    if outage.how != Cause.FAILURE.value:
+    if outage.how != PeriodCause.FAILURE.value:
         return
     needed = outage.resource if ties(incident) else None
     if dependents := _dependent_outages(incident).get(needed):
@@ -74,7 +76,7 @@ def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
 
 def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
     for tie in waiting_for(incident, fact.resource or "") if fact.lasts else ():
-        last = of_resource(incident, tie.dependent, Kind.DOWN)[-1:]
+        last = of_resource(incident, tie.dependent, FactKind.DOWN)[-1:]
         yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
 
 
@@ -91,17 +93,17 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
         if ties(incident):
             for needed in _needed_by(incident, outage.resource or ""):
                 found.setdefault(needed, []).append(outage)
-        elif outage.how == Cause.DEPENDENCY.value:
+        elif outage.how == PeriodCause.DEPENDENCY.value:
             found.setdefault(None, []).append(outage)
     return {needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact))) for needed, facts in found.items()}
 
 
 def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
-    yield from following(incident, absence, *OUTAGES, Kind.FENCING_REQUESTED, *FENCING_RESULTS, Kind.BOOTED)
-    yield from _begun_during(incident, absence, Kind.NO_QUORUM, Kind.RAN_TWICE)
+    yield from following(incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
+    yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCKS)
-        requested = (each for each in stopped if each.node == absence.node and each.how == Cause.REQUEST.value)
+        requested = (each for each in stopped if each.node == absence.node and each.how == PeriodCause.REQUEST.value)
         yield from {outage.resource: outage for outage in requested}.values()
 
 
@@ -111,18 +113,18 @@ def _of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
 
 def _of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
     """Yield the absence that a fencing began or prolonged, and the success that ended failed attempts."""
-    yield from (fact for fact in during(incident, result.span, Kind.ABSENT) if fact.id == result.follows)
+    yield from (fact for fact in during(incident, result.span, FactKind.ABSENT) if fact.id == result.follows)
     yield from (fact for fact in during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
 
 
 def _of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
-    yield from _begun_during(incident, split, Kind.NO_QUORUM, Kind.RAN_TWICE, Kind.FENCING_REQUESTED)
-    yield from (fact for fact in _begun_during(incident, split, Kind.ABSENT) if fact.how == Onset.CUT_OFF.value)
+    yield from _begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
+    yield from (fact for fact in _begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value)
 
 
 def _of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
     if link.time_us is not None:
-        yield from during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), Kind.SPLIT)
+        yield from during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), FactKind.SPLIT)
 
 
 def _of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
@@ -135,7 +137,7 @@ def _of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
         yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
 
 
-def _begun_during(incident: Incident, cause: Fact, *kinds: Kind) -> Iterator[Fact]:
+def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
     return (fact for fact in during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCKS)
 
 
@@ -174,15 +176,15 @@ def _results_by_request(incident: Incident) -> dict[str, list[Fact]]:
     return found
 
 
-_EFFECTS: dict[Kind, Callable[[Incident, Fact], Iterator[Fact]]] = {
-    Kind.FAILED: _of_failure,
-    Kind.HELD: _of_waiting,
-    Kind.ABSENT: _of_absence,
-    Kind.STANDBY: _of_standby,
-    Kind.FENCING_REQUESTED: _of_request,
-    Kind.SPLIT: _of_split,
-    Kind.LINK_DOWN: _of_link,
-    Kind.NO_QUORUM: _of_lost_quorum,
+_EFFECTS: dict[FactKind, Callable[[Incident, Fact], Iterator[Fact]]] = {
+    FactKind.FAILED: _of_failure,
+    FactKind.HELD: _of_waiting,
+    FactKind.ABSENT: _of_absence,
+    FactKind.STANDBY: _of_standby,
+    FactKind.FENCING_REQUESTED: _of_request,
+    FactKind.SPLIT: _of_split,
+    FactKind.LINK_DOWN: _of_link,
+    FactKind.NO_QUORUM: _of_lost_quorum,
     **dict.fromkeys(OUTAGES, _of_outage),
     **dict.fromkeys(FENCING_RESULTS, _of_fencing),
 }

@@ -3,19 +3,19 @@
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import TimeIndex, between, written_by
+from ha_report.incident.facts.all_facts import during, facts_of, of_node
 from ha_report.incident.facts.effects import with_effects
-from ha_report.incident.facts.listing import during, facts_of, of_node
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences
-from ha_report.incident.history.boot_ends import BootEnd, Request, end_of, shutdown_between, with_requester
-from ha_report.incident.history.bounds import at, within
+from ha_report.incident.history.reboot_causes import BootEnd, Request, end_of, shutdown_between, with_requester
+from ha_report.incident.history.time_bounds import at, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot, next_boot
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
-from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
 from ha_report.incident.tolerances import (
@@ -73,7 +73,7 @@ def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
         begin = within(in_ring_until(incident, departure), silent_since(incident, departure))
     end = None if departure.back_us is None else at(departure.back_us)
     observers = tuple(sorted({report.writer for report in departure.reports if report.writer}))
-    return Fact(Kind.ABSENT, begin, end, node=departure.node, others=observers, how=onset.value)
+    return Fact(FactKind.ABSENT, begin, end, node=departure.node, others=observers, how=onset.value)
 
 
 def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
@@ -98,7 +98,7 @@ def reset_span(episode: Episode) -> tuple[int, int]:
 def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
     """Return the loss of quorum that the new membership meant for those that reported a departure."""
     noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
-    for loss in during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), Kind.NO_QUORUM):
+    for loss in during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
         if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
             return loss
     return None
@@ -117,7 +117,7 @@ def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:
 
 @per_incident
 def _effects_of_stops(incident: Incident) -> set[str]:
-    stops = (fact for fact in facts_of(incident, Kind.FAILED) if fact.detail in ("stop", "demote"))
+    stops = (fact for fact in facts_of(incident, FactKind.FAILED) if fact.detail in ("stop", "demote"))
     return {fact.id for fact in with_effects(incident, stops)}
 
 
@@ -140,12 +140,14 @@ def shutdown_of(incident: Incident, episode: Episode) -> Request | None:
 
 def lasting_absence(incident: Incident, node: str) -> Fact | None:
     """Return the absence in which a node is when the files end."""
-    return next((fact for fact in of_node(incident, node, Kind.ABSENT)[-1:] if fact.lasts), None)
+    return next((fact for fact in of_node(incident, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
 
 
 def fact_of_boot(incident: Incident, boot: Boot) -> Fact:
     """Return the fact of a boot."""
-    return next(fact for fact in during(incident, (boot.time_us, boot.time_us), Kind.BOOTED) if fact.node == boot.node)
+    return next(
+        fact for fact in during(incident, (boot.time_us, boot.time_us), FactKind.BOOTED) if fact.node == boot.node
+    )
 
 
 def fact_of_fencing(incident: Incident, fencing: Fencing) -> Fact:
@@ -155,7 +157,7 @@ def fact_of_fencing(incident: Incident, fencing: Fencing) -> Fact:
 
 def failure_of_fencing(incident: Incident, fencing: Fencing) -> Fact | None:
     """Return the fact of the attempts that failed, if any did."""
-    return next((fact for fact in result_facts(incident)[fencing] if fact.kind is Kind.FENCING_FAILED), None)
+    return next((fact for fact in result_facts(incident)[fencing] if fact.kind is FactKind.FENCING_FAILED), None)
 
 
 def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
@@ -163,7 +165,7 @@ def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
     failed = failure_of_fencing(incident, fencing)
     if failed is None or failed.end is None:
         return None
-    has_succeeded = any(fact.node == fencing.node for fact in during(incident, failed.span, Kind.FENCED))
+    has_succeeded = any(fact.node == fencing.node for fact in during(incident, failed.span, FactKind.FENCED))
     return failed.end.time_us if has_succeeded or not fencing.client else None
 
 

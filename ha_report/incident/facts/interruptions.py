@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.incident.facts.model import Fact, order_of
-from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.history.time_bounds import Bounds
 
 
 class Interruption(NamedTuple):

@@ -5,11 +5,11 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.bounds import Bounds
-from ha_report.incident.model import Event, Source
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.model.core import Event, Source
 
 
-class Kind(Enum):
+class FactKind(Enum):
     """What a fact states."""
 
     RAN = "ran"
@@ -49,7 +49,7 @@ class Kind(Enum):
 class Fact(NamedTuple):
     """One thing that happened or holds.  It surely held from the latest time of its begin to the earliest of its end."""
 
-    kind: Kind
+    kind: FactKind
     begin: Bounds
     end: Bounds | None  # that of a moment is its begin; None: it holds when the files end
     resource: str | None = None

@@ -5,16 +5,16 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_nodes import absent
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absence_at, absences_of
-from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
-from ha_report.incident.history.listing import last_status, members_of
-from ha_report.incident.history.switches import Reading, of_change, seen, times_on
+from ha_report.incident.history.final_status import last_status, members_of
+from ha_report.incident.history.mode_switches import SwitchObservation, of_change, seen, times_on
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import MEMBER, Event, Source
-from ha_report.incident.nodes.members_left import label_of, node_names, times_as_member
+from ha_report.incident.model.core import MEMBER, Event, Source
+from ha_report.incident.nodes.membership_changes import label_of, node_names, times_as_member
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
@@ -47,7 +47,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
         elif (link := _link_of(incident, event)) and (event.value or "").lower() in _DOWN:
             peers = (link[0],) if link[0] else ()
             fact = Fact(
-                Kind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
+                FactKind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
             )
             own.setdefault(link, fact._replace(sources=lines(event)))
         elif link in own and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
@@ -129,7 +129,7 @@ def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
     sides, status = members_of(incident).sides, last_status(incident)
     if sides and not any(fact.lasts for fact in made.values()):
         begin = Bounds(None, status.time_us if status else None)
-        made[None] = Fact(Kind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
+        made[None] = Fact(FactKind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
     keys = sorted(made, key=lambda key: made[key].time_us or END_OF_TIME)
     return dict(zip(keys, numbered(made[key] for key in keys), strict=True))
 
@@ -152,7 +152,7 @@ def _split(incident: Incident, partition: Partition) -> Fact:
         else _shown_together(incident, partition)
     )
     return Fact(
-        Kind.SPLIT,
+        FactKind.SPLIT,
         begin,
         end,
         sides=partition.sides,
@@ -209,7 +209,7 @@ def without_quorum(incident: Incident) -> list[Fact]:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(MEMBER))
         found.append(
             Fact(
-                Kind.NO_QUORUM,
+                FactKind.NO_QUORUM,
                 Bounds(None, status.time_us and status.order_us),
                 None,
                 others=nodes,
@@ -225,7 +225,8 @@ def _quorum_lines(incident: Incident) -> dict[str | None, list[Event]]:
 
 def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
     readings = [
-        Reading(event.value in _WITHOUT_QUORUM, at(event.time_us), Source(event.file, event.line)) for event in events
+        SwitchObservation(event.value in _WITHOUT_QUORUM, at(event.time_us), Source(event.file, event.line))
+        for event in events
     ]
     status = last_status(incident)
     if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
@@ -239,7 +240,7 @@ def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Itera
         if (
             end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCKS
         ):  # not only while a membership formed
-            yield Fact(Kind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
+            yield Fact(FactKind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
 
 
 def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
@@ -263,7 +264,7 @@ def _absence_before(incident: Incident, fact: Fact) -> str | None:
 
 def tickets(incident: Incident) -> list[Fact]:
     """Return when the cluster held a ticket."""
-    readings: dict[str, list[Reading]] = {}
+    readings: dict[str, list[SwitchObservation]] = {}
     for change in ticket_changes(incident):
         if change.name == "granted":
             readings.setdefault(change.subject, []).append(of_change(change, is_on=change.after == "true"))
@@ -273,7 +274,7 @@ def tickets(incident: Incident) -> list[Fact]:
     for ticket in last.tickets if last else ():
         readings.setdefault(ticket.name, []).append(seen(incident.window_us[1], ticket.source, is_on=ticket.is_granted))
     return numbered(
-        Fact(Kind.TICKET, on.begin, on.end, detail=name, sources=on.sources)
+        Fact(FactKind.TICKET, on.begin, on.end, detail=name, sources=on.sources)
         for name, own in readings.items()
         for on in times_on(own)
     )

@@ -3,21 +3,21 @@
 from bisect import bisect_left
 from collections.abc import Iterator
 
-from ha_report.incident.configuration_lookups import migration_threshold_of, primitives_in, resource_of
+from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
-from ha_report.incident.history.bounds import Bounds, at, first_of, within
-from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.final_status import last_status
+from ha_report.incident.history.mode_switches import SwitchObservation, TimeOn, seen, times_on
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.present import is_forgotten
-from ha_report.incident.history.switches import Reading, TimeOn, seen, times_on
+from ha_report.incident.history.remaining_effects import is_forgotten
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, FailCount, OcfRc, Source, base_name
+from ha_report.incident.model.core import Event, FailCount, OcfRc, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, failures_at, sources_of
+from ha_report.incident.operations.folded_failures import failures, failures_at, sources_of
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import CLOCKS, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
@@ -44,7 +44,7 @@ def _failed(failure: Failure) -> Fact:
     last = failure.operations[-1]
     how = "reported" if not failure.has_result else "timed out" if failure.timed_out else "error"
     return Fact(
-        Kind.FAILED,
+        FactKind.FAILED,
         at(failure.time_us),
         at(microseconds(last.time) if last.time else failure.time_us),
         resource=failure.resource,
@@ -85,7 +85,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
             time = at(first.time_us)
             found.append(
                 Fact(
-                    Kind.CLEANED_UP,
+                    FactKind.CLEANED_UP,
                     time,
                     time,
                     resource,
@@ -139,10 +139,10 @@ def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) ->
 
 
 @per_incident
-def _erasures(incident: Incident, resource: str, node: str) -> list[Reading]:
+def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObservation]:
     """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
     found = [
-        Reading(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
+        SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
         for event in _of_place(incident).get((resource, node), ())
         if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _NO_COUNT)
     ]
@@ -153,7 +153,7 @@ def _erasures(incident: Incident, resource: str, node: str) -> list[Reading]:
                 or absence.noticed_us
             )
             found.append(
-                Reading(
+                SwitchObservation(
                     is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
                 )
             )
@@ -196,7 +196,7 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
             if begin.earliest_us is None and failure and failure.occurrences == 1:
                 begin = within(failure.time_us, begin.latest_us)
             yield Fact(
-                Kind.BANNED,
+                FactKind.BANNED,
                 begin,
                 on.end,
                 resource,
@@ -249,11 +249,11 @@ def _is_renewed_at_once(run: list[TimeOn], ban: TimeOn) -> bool:
     return ban.how == run[-1].how and (ban.begin.latest_us or END_OF_TIME) - (end_us or 0) < ROUNDING // 2
 
 
-def _reading(event: Event, how: str) -> Reading:
-    return Reading(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
+def _reading(event: Event, how: str) -> SwitchObservation:
+    return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
 
 
-def _by_scheduler(events: list[Event]) -> Iterator[Reading]:
+def _by_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
     """Yield the bans that the scheduler names; each has held since the last failure, unless that was just erased."""
     counted: Event | None = None
     for event in events:
@@ -284,7 +284,7 @@ def _is_reached(count: FailCount, limit: int | None) -> bool:
     return limit != 0 and _number(count.value) >= (limit or INFINITY)
 
 
-def _by_counts(events: list[Event], limit: int | None) -> Iterator[Reading]:
+def _by_counts(events: list[Event], limit: int | None) -> Iterator[SwitchObservation]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
@@ -296,7 +296,7 @@ def _by_counts(events: list[Event], limit: int | None) -> Iterator[Reading]:
             counts.clear()
 
 
-def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[Reading]:
+def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
     """Yield that a resource was not banned when it started."""
     places = history_of(incident).periods.get(resource, {})
     for periods in (places.get(node, ()),) if node else places.values():

@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_about
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import absence_at, absences
-from ha_report.incident.history.bounds import Bounds, at, last_of, within
-from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.final_status import last_status
+from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.fencing import (
     FenceRequest,
     Fencing,
@@ -43,7 +43,7 @@ def requests(incident: Incident) -> list[Fact]:
 def _requested(incident: Incident, request: FenceRequest) -> Fact:
     failure = request.decision and blamed_failure(incident, request.decision)
     return Fact(
-        Kind.FENCING_REQUESTED,
+        FactKind.FENCING_REQUESTED,
         at(request.time_us),
         at(request.last_us),
         node=request.node,
@@ -71,7 +71,7 @@ def devices_tried(incident: Incident) -> list[Fact]:
         for run in [[event] for event in events] if has_worked else in_runs(events, _is_retry):
             first, how = run[0], "succeeded" if has_worked else "failed"
             fact = Fact(
-                Kind.DEVICE_TRIED,
+                FactKind.DEVICE_TRIED,
                 at(first.time_us),
                 at(run[-1].time_us),
                 node=node,
@@ -87,7 +87,7 @@ def _is_retry(run: list[Event], event: Event) -> bool:
     return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCING_DEVICE
 
 
-def results(incident: Incident, kind: Kind) -> list[Fact]:
+def results(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return the fencings that succeeded, those that failed, or those that were confirmed by hand."""
     return [fact for own in result_facts(incident).values() for fact in own if fact.kind is kind]
 
@@ -109,7 +109,7 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
         for fact in _results(incident, fencing)
     ]
     found: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
-    for kind in (Kind.FENCING_FAILED, Kind.FENCED, Kind.FENCING_CONFIRMED):
+    for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
         own = sorted((pair for pair in made if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
         for (fencing, _), fact in zip(own, numbered(fact for _, fact in own), strict=True):
             found[fencing].append(fact)
@@ -122,12 +122,12 @@ def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
         other = None if fencing.only_listed else "error"  # a status need not say why
         how = "no device" if fencing.no_device else "timed out" if fencing.timed_out else other
         fact = Fact(
-            Kind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
+            FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
         )
         yield fact._replace(occurrences=fencing.failed_tries, sources=lines(failed[-1]))
     if fencing.done:
         kind, by = (
-            Kind.FENCING_CONFIRMED if fencing.by_hand else Kind.FENCED,
+            FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED,
             (fencing.fenced_by,) if fencing.fenced_by else (),
         )
         time = _time_of_success(incident, fencing)

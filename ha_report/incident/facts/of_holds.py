@@ -3,21 +3,18 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import ADDED, CONSTRAINT, DELETED
-from ha_report.incident.configuration_lookups import FALSE, configurations, primitives_in
-from ha_report.incident.constraints import MINUS_INFINITY, constraints, is_of_promotion
+from ha_report.incident.changes.model import ADDED, CONSTRAINT, DELETED
+from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, constraints, is_of_promotion
+from ha_report.incident.cluster_config.lookups import FALSE, configurations, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_failures import bans_by_failures, failure_effects
 from ha_report.incident.facts.of_outages import outages
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.bounds import Bounds, at, within
-from ha_report.incident.history.intentions import REMOVED
-from ha_report.incident.history.listing import last_status
-from ha_report.incident.history.model import Span
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.switches import (
-    Reading,
+from ha_report.incident.history.disabled_periods import REMOVED
+from ha_report.incident.history.final_status import last_status
+from ha_report.incident.history.mode_switches import (
+    SwitchObservation,
     changes_of_setting,
     cluster_maintenance,
     configuration_changes,
@@ -26,8 +23,11 @@ from ha_report.incident.history.switches import (
     switched,
     times_on,
 )
+from ha_report.incident.history.model import Span
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.time_bounds import Bounds, at, within
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source, base_name
+from ha_report.incident.model.core import Source, base_name
 
 _BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 
@@ -38,7 +38,7 @@ def bans(incident: Incident) -> list[Fact]:
 
 
 def _by_constraints(incident: Incident) -> Iterator[Fact]:
-    readings: dict[tuple[str | None, str, str], list[Reading]] = {}
+    readings: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
     for change in configuration_changes(incident)[0]:
         is_of_constraint = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
         if is_of_constraint and (ban := _BAN.fullmatch(change.after or change.before or "")):
@@ -57,7 +57,7 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
             own.append(seen(incident.window_us[1], lasting.get(key), is_on=key in lasting))
         for on in times_on(own):
             yield Fact(
-                Kind.BANNED, on.begin, on.end, key[1], key[2], how="constraint", detail=key[0], sources=on.sources
+                FactKind.BANNED, on.begin, on.end, key[1], key[2], how="constraint", detail=key[0], sources=on.sources
             )
 
 
@@ -73,7 +73,12 @@ def _unwanted(incident: Incident) -> Iterator[Fact]:
             begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
             begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
             yield Fact(
-                Kind.HELD, begin, None if span.lasts else at(end_us), name, how=span.what, sources=lines(span.source)
+                FactKind.HELD,
+                begin,
+                None if span.lasts else at(end_us),
+                name,
+                how=span.what,
+                sources=lines(span.source),
             )
 
 
@@ -83,7 +88,7 @@ def _is_real(span: Span, status_files: set[str]) -> bool:
 
 
 def _unmanaged(incident: Incident) -> Iterator[Fact]:
-    readings: dict[str, list[Reading]] = {}
+    readings: dict[str, list[SwitchObservation]] = {}
     for subject, changes in changes_of_setting(incident, "meta is-managed").items():
         for name in primitives_in(incident, subject):
             readings.setdefault(name, []).extend(switched(changes, FALSE))
@@ -97,7 +102,7 @@ def _unmanaged(incident: Incident) -> Iterator[Fact]:
             )
     for name, own in readings.items():
         yield from (
-            Fact(Kind.HELD, on.begin, on.end, name, how="unmanaged", sources=on.sources) for on in times_on(own)
+            Fact(FactKind.HELD, on.begin, on.end, name, how="unmanaged", sources=on.sources) for on in times_on(own)
         )
 
 
@@ -107,7 +112,7 @@ def _by_on_fail(incident: Incident) -> Iterator[Fact]:
         for failed, end in failure_effects(incident, on_fail):
             lasting |= {(failed.resource, failed.node)} if end is None else set()
             yield Fact(
-                Kind.HELD,
+                FactKind.HELD,
                 failed.begin,
                 end,
                 failed.resource,
@@ -120,7 +125,7 @@ def _by_on_fail(incident: Incident) -> Iterator[Fact]:
     for row in incident.resources if status else ():
         if status and row.blocked and row.failed and (base_name(row.id), row.node) not in lasting:
             yield Fact(
-                Kind.HELD,
+                FactKind.HELD,
                 Bounds(None, status.time_us),
                 None,
                 base_name(row.id),
@@ -139,7 +144,7 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
         if plan.operation == "Start" and "quorum" in (plan.reason or "") and "(blocked)" in (plan.reason or "")
     )
     by_resource = grouped(blocked, lambda plan: base_name(plan.resource or ""))
-    down = grouped(outages(incident, Kind.DOWN), lambda fact: fact.resource) if by_resource else {}
+    down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource) if by_resource else {}
     for name, own in by_resource.items():
         times = TimeIndex(own, lambda plan: (plan.time_us or 0, plan.time_us or 0))
         for outage in down.get(name, ()):
@@ -150,7 +155,7 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
                     else _without_end(incident, during[-1].time_us)
                 )
                 yield Fact(
-                    Kind.HELD,
+                    FactKind.HELD,
                     at(during[0].time_us),
                     end,
                     name,

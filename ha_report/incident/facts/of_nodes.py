@@ -2,27 +2,27 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_about
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_failures import failure_effects
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
-from ha_report.incident.history.boot_ends import boot_ends
-from ha_report.incident.history.bounds import Bounds, at, last_of, within
-from ha_report.incident.history.model import Membership, Span
-from ha_report.incident.history.nodes import dc_times
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.switches import (
+from ha_report.incident.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
     seen,
     switched,
     times_on,
 )
+from ha_report.incident.history.model import Membership, Span
+from ha_report.incident.history.nodes import dc_times
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.reboot_causes import boot_ends
+from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import MEMBER, Source
-from ha_report.incident.nodes.members_left import label_of, node_names
+from ha_report.incident.model.core import MEMBER, Source
+from ha_report.incident.nodes.membership_changes import label_of, node_names
 from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
 _MAY_RUN_ON = (Onset.CUT_OFF, Onset.LOST)
@@ -50,7 +50,7 @@ def _absent(absence: Absence) -> Fact:
     departure, end = absence.departure, absence.boots[0] if absence.boots else None
     request = end.request if end else None
     return Fact(
-        Kind.ABSENT,
+        FactKind.ABSENT,
         absence.begin,
         absence.end,
         node=absence.node,
@@ -100,7 +100,7 @@ def _as_member(incident: Incident, node: str) -> Iterator[Fact]:
             back = away[before].end if before in away and before else None
             back = None if before in doubtful else back
             current = Fact(
-                Kind.MEMBER, back or Bounds(None, period.begin_us), None, node=node, sources=lines(period.source)
+                FactKind.MEMBER, back or Bounds(None, period.begin_us), None, node=node, sources=lines(period.source)
             )
         elif current is not None and (period in away or period.state == Membership.UNKNOWN):
             end = away[period].begin if period in away else Bounds(current.begin.latest_us, None)
@@ -113,7 +113,7 @@ def boots(incident: Incident) -> list[Fact]:
     """Return when machines booted."""
     return numbered(
         Fact(
-            Kind.BOOTED,
+            FactKind.BOOTED,
             at(boot.time_us),
             at(boot.time_us),
             node=boot.node,
@@ -140,7 +140,7 @@ def dcs(incident: Incident) -> list[Fact]:
             if not history_of(incident).times.covers(node, span.begin_us):
                 begin = begin if _has_seen_election(incident, span) else Bounds(None, span.begin_us)
                 end = Bounds(end.earliest_us, None) if end and (not absence or absence.onset in _MAY_RUN_ON) else end
-            found.append(Fact(Kind.DC, begin, end, node=node, sources=lines(span.source)))
+            found.append(Fact(FactKind.DC, begin, end, node=node, sources=lines(span.source)))
     return numbered(found)
 
 
@@ -160,7 +160,7 @@ def standbys(incident: Incident) -> list[Fact]:
     """Return when nodes were in standby: on request, or by the on-fail of a failed operation."""
     by_failure = [
         Fact(
-            Kind.STANDBY,
+            FactKind.STANDBY,
             failed.begin,
             end,
             node=failed.node,
@@ -170,16 +170,16 @@ def standbys(incident: Incident) -> list[Fact]:
         )
         for failed, end in failure_effects(incident, "standby")
     ]
-    return numbered([*_in_mode(incident, Kind.STANDBY, "standby"), *by_failure])
+    return numbered([*_in_mode(incident, FactKind.STANDBY, "standby"), *by_failure])
 
 
 def maintenances(incident: Incident) -> list[Fact]:
     """Return when the cluster, or a node, was in maintenance mode."""
-    whole = (Fact(Kind.MAINTENANCE, on.begin, on.end, sources=on.sources) for on in cluster_maintenance(incident))
-    return numbered([*whole, *_in_mode(incident, Kind.MAINTENANCE, "maintenance")])
+    whole = (Fact(FactKind.MAINTENANCE, on.begin, on.end, sources=on.sources) for on in cluster_maintenance(incident))
+    return numbered([*whole, *_in_mode(incident, FactKind.MAINTENANCE, "maintenance")])
 
 
-def _in_mode(incident: Incident, kind: Kind, mode: str) -> Iterator[Fact]:
+def _in_mode(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
     names = node_names(incident)  # without a CIB, a change has only the id of its node
     by_subject = changes_of_setting(incident, f"attributes {mode}")
     changes = {names.get(node, label_of(node)) if node.isdecimal() else node: own for node, own in by_subject.items()}

@@ -4,43 +4,43 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 
-from ha_report.incident.configuration_lookups import multi_node_resources, serves
+from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_cluster import without_quorum
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
-from ha_report.incident.facts.of_runs import Run, done_us, killed_starts, runs_of, unanswered_start_us
+from ha_report.incident.facts.of_runs import BoundedRun, done_us, killed_starts, runs_of, unanswered_start_us
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, all_gaps_of
-from ha_report.incident.history.intentions import DISABLED
+from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, whereabouts
-from ha_report.incident.history.listing import last_status
-from ha_report.incident.history.model import Cause
+from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.witnesses import is_witnessed, may_have_run_until
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.unobserved_runs import is_witnessed, may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from ha_report.incident.tolerances import ROUND_TRIP, ROUNDING
 
 
-def outages(incident: Incident, kind: Kind) -> list[Fact]:
+def outages(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran nowhere, or with UNSEEN when the files do not show whether they ran."""
     return _outages(incident)[kind]
 
 
 @per_incident
-def _outages(incident: Incident) -> dict[Kind, list[Fact]]:
+def _outages(incident: Incident) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
     whole = (fact for name in names for fact in _of_resource(incident, name))
     found = [part for fact in whole for part in _around_killed_starts(incident, fact)]
-    return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (Kind.DOWN, Kind.UNSEEN)}
+    return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)}
 
 
 def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
-    runs, gaps = _Runs(runs_of(incident, Kind.RAN).get(name, [])), all_gaps_of(incident, name)
+    runs, gaps = _Runs(runs_of(incident, FactKind.RAN).get(name, [])), all_gaps_of(incident, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
@@ -69,32 +69,32 @@ def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Ite
         and (status is None or status.order_us < (stopped_us or 0))
     )
     end_us = incident.window_us[1] if is_unconfirmed else end_us
-    if fact.kind is Kind.DOWN and stopped_us and end_us and stopped_us <= end_us:
+    if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
         until_us = may_have_run_until(incident, fact.resource or "", stopped_us, end_us)
-    elif fact.kind is Kind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
+    elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
         until_us = end_us
     if until_us is None or (until_us <= (fact.begin.latest_us or 0) and (fact.lasts or until_us != end_us)):
         yield fact
     elif is_unconfirmed or (fact.end and (end_us or 0) - until_us <= ROUND_TRIP):
-        yield fact._replace(kind=Kind.UNSEEN)
+        yield fact._replace(kind=FactKind.UNSEEN)
     else:
         begin = within(fact.begin.earliest_us, until_us)
         if fact.how in ("disabled", "removed"):
             yield fact._replace(begin=begin, node=None)
         else:
-            yield fact._replace(kind=Kind.UNSEEN, end=at(until_us))
+            yield fact._replace(kind=FactKind.UNSEEN, end=at(until_us))
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
 
 
 def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield a time that is unseen only since a start got no answer as an outage up to that start, and the rest."""
     name, stopped_us = fact.resource or "", fact.begin.latest_us
-    if fact.kind is Kind.UNSEEN and fact.node and stopped_us:
+    if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
         asked_us = unanswered_start_us(
             incident, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         )
         if asked_us and may_have_run_until(incident, name, stopped_us, asked_us - ROUNDING) is None:
-            yield fact._replace(kind=Kind.DOWN, end=Bounds(asked_us, fact.end and fact.end.latest_us))
+            yield fact._replace(kind=FactKind.DOWN, end=Bounds(asked_us, fact.end and fact.end.latest_us))
             fact = fact._replace(begin=at(asked_us))
     yield fact
 
@@ -102,7 +102,7 @@ def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
 def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
     """Yield the outages whose end no log has: only a later status shows the service running again."""
     is_single = name not in multi_node_resources(incident) and serves(incident, name)
-    for before, after in pairwise(runs_of(incident, Kind.RAN).get(name, ()) if is_single else ()):
+    for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ()) if is_single else ()):
         begin, stop, found_us = before.fact.end, before.after, after.fact.time_us or 0
         if after.first.is_exact or not (
             stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us
@@ -115,25 +115,27 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
         if logged_us and logged_us < found_us:
             end = within(asked_us or logged_us, found_us)
             is_seen = is_witnessed(incident, name, begin.latest_us, end.earliest_us or 0)
-            fact = Fact(Kind.DOWN if is_seen else Kind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value)
+            fact = Fact(
+                FactKind.DOWN if is_seen else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
+            )
             yield _with_cause(incident, fact, before)
 
 
 def _around_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
     starts = killed_starts(incident, fact.resource or "")
-    for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is Kind.DOWN else ():
+    for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is FactKind.DOWN else ():
         yield fact._replace(end=time)
         failure = last_failure(incident, start.resource, start.node, start.begin_us)
         fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=lines(start.source))
-        fact = fact._replace(how=Cause.FAILURE.value, follows=failure and failure.id)
+        fact = fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     yield fact
 
 
 class _Runs:
     """The runs of one resource, by the times at which the history has them begin and end."""
 
-    def __init__(self, runs: Sequence[Run]) -> None:
+    def __init__(self, runs: Sequence[BoundedRun]) -> None:
         self._beginning = {run.first.begin_us: run for run in reversed(runs)}
         self._ended = sorted((run for run in runs if run.fact.end), key=_end_us)
         ends = [run.fact.end or Bounds() for run in self._ended]
@@ -141,7 +143,7 @@ class _Runs:
         self._earliest = list(accumulate((end.earliest_us for end in ends), last_of))
         self._latest = list(accumulate((end.latest_us for end in ends), last_of))
 
-    def begun_at(self, time_us: int | None) -> Run | None:
+    def begun_at(self, time_us: int | None) -> BoundedRun | None:
         """Return the run that began at a time."""
         return None if time_us is None else self._beginning.get(time_us)
 
@@ -149,7 +151,7 @@ class _Runs:
         """Say whether a gap goes on as another, as when the resource is disabled or enabled while it is down."""
         return gap.end_us == following.begin_us and following.begin_us not in self._beginning
 
-    def ended_by(self, time_us: int) -> tuple[Run, Bounds] | None:
+    def ended_by(self, time_us: int) -> tuple[BoundedRun, Bounds] | None:
         """Return the last run that had ended at a time, and when all that ended by then had."""
         place = bisect_right(self._ended, time_us, key=_end_us) - 1
         if place < 0:
@@ -164,7 +166,7 @@ class _Runs:
         return run, within(self._earliest[place], None if is_open else self._latest[place])
 
 
-def _end_us(run: Run) -> int:
+def _end_us(run: BoundedRun) -> int:
     return (run.after.begin_us if run.after else None) or END_OF_TIME
 
 
@@ -181,10 +183,12 @@ def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fa
     is_known = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
     is_sure = is_known and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
     how = gap.kind if gap.kind not in (DOWN, UNSURE) else gap.cause and gap.cause.value
-    fact = Fact(Kind.DOWN if is_sure else Kind.UNSEEN, begin, end, gap.resource, how=how, sources=lines(gap.ended_by))
+    fact = Fact(
+        FactKind.DOWN if is_sure else FactKind.UNSEEN, begin, end, gap.resource, how=how, sources=lines(gap.ended_by)
+    )
     if ended:
         return _with_cause(incident, fact, ended[0])
-    return _after_failed_start(incident, fact) if gap.cause == Cause.FAILURE else fact
+    return _after_failed_start(incident, fact) if gap.cause == PeriodCause.FAILURE else fact
 
 
 def _first_stopped_us(incident: Incident, gap: Gap) -> int | None:
@@ -194,18 +198,18 @@ def _first_stopped_us(incident: Incident, gap: Gap) -> int | None:
     return last_of(gap.begin_us, *(done_us(incident, period) for period in first if period.operation == "stop"))
 
 
-def _with_cause(incident: Incident, fact: Fact, run: Run) -> Fact:
+def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
     node, ended_by = run.first.node, run.ended_by
     fact = fact._replace(node=node or None, sources=lines(run.after and run.after.source, *fact.sources))
     if ended_by is None or fact.how in ("disabled", "removed"):
         return fact
-    if ended_by.cause == Cause.FAILURE:
+    if ended_by.cause == PeriodCause.FAILURE:
         failure = last_failure(incident, run.first.resource, node, _failed_us(incident, run))
-        return fact._replace(how=Cause.FAILURE.value, follows=failure and failure.id)
+        return fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     if run.was_killed:
-        return fact._replace(how=Cause.FAILURE.value)
-    if ended_by.cause == Cause.LOST_NODE:
+        return fact._replace(how=PeriodCause.FAILURE.value)
+    if ended_by.cause == PeriodCause.LOST_NODE:
         return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
     time_us = ended_by.begin_us or 0
     alone = [
@@ -213,13 +217,13 @@ def _with_cause(incident: Incident, fact: Fact, run: Run) -> Fact:
         for each in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
         if node in each.others
     ]
-    if alone and ended_by.cause != Cause.REQUEST:
+    if alone and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(how="no quorum", follows=alone[0].id)
     unplanned = _unplanned_absences(incident).touching(time_us, fact.span[1])
     return fact._replace(follows=unplanned[0].id if unplanned else None)
 
 
-def _failed_us(incident: Incident, run: Run) -> int | None:
+def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     """Return when the failure that ended a run was reported; systemd sees a unit end before a monitor does."""
     ended_by = run.ended_by
     periods = history_of(incident).periods[run.first.resource][run.first.node]
@@ -248,7 +252,7 @@ def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) ->
     if not is_down:
         begin = at(begin.earliest_us)
     how, sources = history_of(incident).unwanted_now(name), whereabouts(incident, name).sources[:1]
-    fact = Fact(Kind.DOWN if is_down else Kind.UNSEEN, begin, None, name, how=how, sources=sources)
+    fact = Fact(FactKind.DOWN if is_down else FactKind.UNSEEN, begin, None, name, how=how, sources=sources)
     return _with_cause(incident, fact, ended[0]) if ended else fact
 
 
@@ -275,19 +279,19 @@ def _unplanned_absences(incident: Incident) -> TimeIndex[Fact]:
 
 def not_promoted(incident: Incident) -> list[Fact]:
     """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
-    promoted = runs_of(incident, Kind.PROMOTED)
+    promoted = runs_of(incident, FactKind.PROMOTED)
     names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(incident))])
     return numbered(fact for name in names for fact in _without_promoted(incident, name, promoted.get(name, [])))
 
 
-def _without_promoted(incident: Incident, name: str, runs: list[Run]) -> Iterator[Fact]:
-    last: Run | None = None  # the run so far that ends last
+def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
+    last: BoundedRun | None = None  # the run so far that ends last
     for run in runs:
         end = last.fact.end if last else None
         from_us, to_us = (end and end.latest_us) or 0, run.fact.time_us or 0
         is_gap = 0 < from_us <= to_us and run.fact.how == "started"
         if last and end and is_gap and is_witnessed(incident, name, from_us, to_us):
-            gap = Fact(Kind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
+            gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
             yield _with_cause(incident, gap, last)
         if last is None or _end_us(run) >= _end_us(last):
             last = run
@@ -295,7 +299,7 @@ def _without_promoted(incident: Incident, name: str, runs: list[Run]) -> Iterato
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
         is_known = end and end.latest_us and is_witnessed(incident, name, end.latest_us, _as_of_us(incident) or 0)
         begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
-        fact = Fact(Kind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
+        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact
 
 
@@ -307,16 +311,18 @@ def _ends_unpromoted(incident: Incident, name: str) -> bool:
     return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)
 
 
-def moves(incident: Incident, kind: Kind) -> list[Fact]:
+def moves(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
     return numbered(fact for fact in _moves(incident) if fact.kind is kind)
 
 
 @per_incident
 def _moves(incident: Incident) -> list[Fact]:
-    gaps = {(fact.resource, fact.end): fact for kind in (Kind.UNSEEN, Kind.DOWN) for fact in outages(incident, kind)}
+    gaps = {
+        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
+    }
     found: list[Fact] = []
-    for name, runs in runs_of(incident, Kind.RAN).items():
+    for name, runs in runs_of(incident, FactKind.RAN).items():
         is_clone = name in multi_node_resources(incident)
         for own in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
             pairs = (
@@ -329,11 +335,13 @@ def _moves(incident: Incident) -> list[Fact]:
     return found
 
 
-def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_clone: bool) -> Fact | None:
+def _move(
+    incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
+) -> Fact | None:
     """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
     source, target = before.fact.node, after.fact.node
     fact = Fact(
-        Kind.MOVED,
+        FactKind.MOVED,
         before.fact.end or Bounds(),
         after.fact.begin,
         after.fact.resource,
@@ -343,7 +351,7 @@ def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_c
     if (
         source is None
         or target is None
-        or (gap and gap.node is None and gap.how != Cause.FAILURE.value)
+        or (gap and gap.node is None and gap.how != PeriodCause.FAILURE.value)
         or (gap and gap.how == "disabled")
     ):
         return None
@@ -355,20 +363,20 @@ def _move(incident: Incident, before: Run, after: Run, gap: Fact | None, *, is_c
     is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
     if source != target:
         return fact._replace(others=(source,), how="started" if is_seen else "found")
-    has_failed = before.ended_by is not None and before.ended_by.cause == Cause.FAILURE
-    return fact._replace(kind=Kind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
+    has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
+    return fact._replace(kind=FactKind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
 
 
 def ran_twice(incident: Incident) -> list[Fact]:
     """Return when a service that is no clone surely ran on two nodes at once."""
     found: list[Fact] = []
-    for name, runs in runs_of(incident, Kind.RAN).items():
+    for name, runs in runs_of(incident, FactKind.RAN).items():
         if name not in multi_node_resources(incident) and serves(incident, name):
             found += _overlaps(runs)
     return numbered(found)
 
 
-def _overlaps(runs: list[Run]) -> Iterator[Fact]:
+def _overlaps(runs: list[BoundedRun]) -> Iterator[Fact]:
     running: list[Fact] = []
     for fact in (run.fact for run in runs if run.fact.node):
         running = [
@@ -382,5 +390,7 @@ def _overlaps(runs: list[Run]) -> Iterator[Fact]:
                 else None
             )
             sources = (*fact.sources[:1], *other.sources[:1])
-            yield Fact(Kind.RAN_TWICE, fact.begin, end, fact.resource, fact.node, (other.node or "",), sources=sources)
+            yield Fact(
+                FactKind.RAN_TWICE, fact.begin, end, fact.resource, fact.node, (other.node or "",), sources=sources
+            )
         running.append(fact)

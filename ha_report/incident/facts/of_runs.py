@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -14,42 +14,44 @@ from ha_report.incident.event_lookups import (
     results_of,
     time_or_end,
 )
-from ha_report.incident.facts.model import Fact, Kind, lines, numbered, order_of
+from ha_report.incident.facts.model import Fact, FactKind, lines, numbered, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.bounds import Bounds, first_of, last_of, within
-from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, Cause, Period, State
+from ha_report.incident.history.mode_switches import cluster_maintenance
+from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import recorded_operation_times
-from ha_report.incident.history.switches import cluster_maintenance
-from ha_report.incident.history.witnesses import unwatched_times
+from ha_report.incident.history.time_bounds import Bounds, first_of, last_of, within
+from ha_report.incident.history.unobserved_runs import unwatched_times
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import CANCELLED, TIMED_OUT, Event, OcfRc, Source
+from ha_report.incident.model.core import CANCELLED, TIMED_OUT, Event, OcfRc, Source
 from ha_report.incident.nodes.ended_units import kill_of_unit
 from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
 from ha_report.times import MILLISECOND
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
 _ANSWERS = ("operation-result", "action-confirmed", "action-failed")
-_BEGINNING = {Kind.RAN: ("start", "migrate_from"), Kind.PROMOTED: ("promote",)}
+_BEGINNING = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
 
 
-class Run(NamedTuple):
+class BoundedRun(NamedTuple):
     """A time in which a resource ran, or was promoted, on a node."""
 
     fact: Fact  # without an id: where logs are missing, `ran` tells it in parts
-    first: Period
-    ended_by: Period | None  # the first period after it was last known to run: a stop, a failure, the loss of its node
-    after: Period | None  # the first period in which it no longer had its role
+    first: ResourcePeriod
+    ended_by: (
+        ResourcePeriod | None
+    )  # the first period after it was last known to run: a stop, a failure, the loss of its node
+    after: ResourcePeriod | None  # the first period in which it no longer had its role
     confirmed_us: int | None  # by the last line or status that shows it
     was_killed: bool = False  # just before an orderly stop, so that no monitor noticed
 
 
 @per_incident
-def runs_of(incident: Incident, kind: Kind) -> dict[str, list[Run]]:
+def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
     """Return by resource when it ran, or when it was promoted, in order of time."""
-    has_role: Callable[[Period], bool] = (
-        (lambda period: period.role is not None) if kind is Kind.RAN else (lambda period: period.role == "Promoted")
+    has_role: Callable[[ResourcePeriod], bool] = (
+        (lambda period: period.role is not None) if kind is FactKind.RAN else (lambda period: period.role == "Promoted")
     )
     found = [
         run
@@ -61,13 +63,13 @@ def runs_of(incident: Incident, kind: Kind) -> dict[str, list[Run]]:
     return grouped(found, lambda run: run.first.resource)
 
 
-def ran(incident: Incident, kind: Kind) -> list[Fact]:
+def ran(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran on nodes, or when they were promoted there."""
     runs = (run for own in runs_of(incident, kind).values() for run in own)
     return numbered(part for run in runs for part in _as_watched(incident, run))
 
 
-def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
+def _as_watched(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
     """Yield a run in parts: without the times in which no log would show its stop."""
     fact, confirmed_us = run.fact, run.confirmed_us or 0
     end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
@@ -87,8 +89,8 @@ def _as_watched(incident: Incident, run: Run) -> Iterator[Fact]:
 
 
 def _runs(
-    incident: Incident, kind: Kind, periods: Sequence[Period], has_role: Callable[[Period], bool]
-) -> Iterator[Run]:
+    incident: Incident, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
+) -> Iterator[BoundedRun]:
     for is_run, group in groupby(range(len(periods)), key=lambda place: has_role(periods[place])):
         places = list(group)
         if not is_run:
@@ -117,10 +119,10 @@ def _runs(
             how=how,
             sources=lines(first.source, after and after.source),
         )
-        yield Run(fact, first, next(iter(following), None), after, periods[last].confirmed_us, kill is not None)
+        yield BoundedRun(fact, first, next(iter(following), None), after, periods[last].confirmed_us, kill is not None)
 
 
-def _begin(incident: Incident, kind: Kind, before: Period | None, first: Period) -> Bounds:
+def _begin(incident: Incident, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
     if first.is_exact and first.operation in _BEGINNING[kind]:
         return _recorded_time(incident, first) or within(
             _requested_us(incident, first, before) or first.begin_us, first.begin_us
@@ -130,14 +132,19 @@ def _begin(incident: Incident, kind: Kind, before: Period | None, first: Period)
 
 
 def _end(
-    incident: Incident, last: Period, following: Sequence[Period], has_role: Callable[[Period], bool]
+    incident: Incident,
+    last: ResourcePeriod,
+    following: Sequence[ResourcePeriod],
+    has_role: Callable[[ResourcePeriod], bool],
 ) -> Bounds | None:
     """Return when a run ended: after it was last known to run, and before it was first known not to."""
     if not following:
         return None
     earliest_us = _last_known_us(incident, last, following[0])
     for period in following:
-        if period.cause == Cause.LOST_NODE and (absence := absence_at(incident, period.node, period.begin_us or 0)):
+        if period.cause == PeriodCause.LOST_NODE and (
+            absence := absence_at(incident, period.node, period.begin_us or 0)
+        ):
             is_first = period is following[0]
             halt = absence.halt
             return within(
@@ -151,12 +158,12 @@ def _end(
     return Bounds(earliest_us, None)
 
 
-def _lacks_demotion(kind: Kind, ended_by: Period) -> bool:
+def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:
     """Say whether only its stop shows that an instance had lost the promoted role."""
-    return kind is Kind.PROMOTED and ended_by.operation == "stop"
+    return kind is FactKind.PROMOTED and ended_by.operation == "stop"
 
 
-def _kill_before_stop(incident: Incident, last: Period, after: Period) -> Event | None:
+def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
     """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
     is_possible = after.operation == "stop" and events_of(incident, "unit-failed")
     if not is_possible or (asked_us := _requested_us(incident, after, last)) is None:
@@ -165,19 +172,19 @@ def _kill_before_stop(incident: Incident, last: Period, after: Period) -> Event 
     return kill_of_unit(incident, last.resource, last.node, since_us, asked_us - 1)
 
 
-def _found_stopped_us(following: Sequence[Period]) -> int | None:
+def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
     """Return when the resource of a lost node was next known not to run there."""
     known = next((period for period in following if period.state in (*DOES_NOT_RUN, *RUNS)), None)
     return known.begin_us if known and known.state in DOES_NOT_RUN else None
 
 
-def _last_known_us(incident: Incident, last: Period, after: Period) -> int | None:
+def _last_known_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
     """Return until when a resource surely ran, by what ended its last good period."""
     if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
         return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
     if after.operation == "monitor":
         return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
-    if after.cause == Cause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
+    if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
         asked_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
         return _last_monitored_us(incident, last, asked_us)  # it may have failed because the service was dead
     if recorded := _recorded_time(incident, after):
@@ -185,20 +192,20 @@ def _last_known_us(incident: Incident, last: Period, after: Period) -> int | Non
     return _requested_us(incident, after, last) or after.begin_us
 
 
-def _last_monitored_us(incident: Incident, running: Period, unreported_us: int | None) -> int | None:
+def _last_monitored_us(incident: Incident, running: ResourcePeriod, unreported_us: int | None) -> int | None:
     """Return until when a resource surely ran of which no failure was reported up to a time."""
     interval_us = _interval_us(incident, running, None)
     delay_us = interval_us + MONITOR_RUN if interval_us else 0
     return last_of(running.begin_us, unreported_us and unreported_us - delay_us)
 
 
-def _recorded_time(incident: Incident, period: Period) -> Bounds | None:
+def _recorded_time(incident: Incident, period: ResourcePeriod) -> Bounds | None:
     """Return when the operation that began a period took effect, if only a CIB shows it."""
     recorded = recorded_operation_times(incident).get(period.source) if period.operation else None
     return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
-def _last_good_check(incident: Incident, last: Period, failed: Period) -> int | None:
+def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourcePeriod) -> int | None:
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
     time_us = failed.begin_us or 0
     results = _results(incident, failed.resource).get(failed.node, [])
@@ -217,7 +224,7 @@ def _last_good_check(incident: Incident, last: Period, failed: Period) -> int | 
     return last_of(known_us, time_us - interval_us - MONITOR_RUN - _timeout_us(incident, failed, own))
 
 
-def _interval_us(incident: Incident, failed: Period, result: Event | None) -> int | None:
+def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
     """Return the interval of a failed monitor; syslog lacks it, so then the longest that is configured."""
     resource = resource_of(incident, failed.resource)
     configured = [each.interval_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
@@ -225,7 +232,7 @@ def _interval_us(incident: Incident, failed: Period, result: Event | None) -> in
     return interval_ms * MILLISECOND or None
 
 
-def _timeout_us(incident: Incident, failed: Period, result: Event | None) -> int:
+def _timeout_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int:
     """Return how long a monitor that timed out had run; the others are quick."""
     if result is None or result.status != TIMED_OUT:
         return 0
@@ -234,7 +241,7 @@ def _timeout_us(incident: Incident, failed: Period, result: Event | None) -> int
     return max(limits, default=0) * MILLISECOND or LONGEST_OPERATION
 
 
-def _requested_us(incident: Incident, period: Period, before: Period | None) -> int | None:
+def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
     """Return when the operation was requested whose result began a period, if that was after `before` began."""
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
     time_us = period.begin_us or 0
@@ -243,7 +250,7 @@ def _requested_us(incident: Incident, period: Period, before: Period | None) -> 
     return requests[place - 1].time_us if place and (requests[place - 1].time_us or 0) >= since_us else None
 
 
-def done_us(incident: Incident, period: Period) -> int | None:
+def done_us(incident: Incident, period: ResourcePeriod) -> int | None:
     """Return by when a stop was done.  Without the node's own log it counts from its request, and the DC's next step proves it."""
     if recorded := _recorded_time(incident, period):
         return recorded.latest_us
@@ -273,13 +280,13 @@ def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
 
 
 @per_incident
-def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[Period, Bounds]]:
+def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[ResourcePeriod, Bounds]]:
     """Return the starts that failed as their unit was killed while it ran, each with the time within which it ran."""
     found = []
     places = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
     for periods in places.values():
         for before, period in zip([None, *periods], periods, strict=False):
-            is_failed_start = period.operation == "start" and period.cause == Cause.FAILURE
+            is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
             asked_us = _requested_us(incident, period, before) if is_failed_start else None
             if asked_us and (kill := kill_of_unit(incident, resource, period.node, asked_us, period.begin_us or 0)):
                 found.append((period, within(asked_us, kill.time_us)))

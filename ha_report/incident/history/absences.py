@@ -8,17 +8,17 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of, logged_about, logged_by
 from ha_report.incident.grouping import Row, grouped
-from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends, panic_of
-from ha_report.incident.history.bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
+from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings, worked
-from ha_report.incident.nodes.lost_nodes import Departure
-from ha_report.incident.nodes.members_left import times_as_member
+from ha_report.incident.nodes.membership_changes import times_as_member
 from ha_report.incident.nodes.partitions import Partition, departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
@@ -48,11 +48,11 @@ class Onset(Enum):
 
 
 _OF_ENDING = {
-    Ending.REQUEST: Onset.REQUEST,
-    Ending.FENCING: Onset.FENCED,
-    Ending.WATCHDOG: Onset.WATCHDOG,
-    Ending.PANIC: Onset.PANIC,
-    Ending.ABRUPT: Onset.ABRUPT,
+    ShutdownKind.REQUEST: Onset.REQUEST,
+    ShutdownKind.FENCING: Onset.FENCED,
+    ShutdownKind.WATCHDOG: Onset.WATCHDOG,
+    ShutdownKind.PANIC: Onset.PANIC,
+    ShutdownKind.ABRUPT: Onset.ABRUPT,
 }
 _OF_STATE = {
     Membership.SHUT_DOWN: Onset.REQUEST,
@@ -240,7 +240,7 @@ def _alive_us(absence: Absence) -> int | None:
 
 def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
-    ending = absence.boots[0].how if absence.boots else Ending.UNKNOWN
+    ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
     if _has_quit_on_late_news(incident, absence, run) or _has_lost_corosync(incident, absence):
         return Onset.LEFT
     if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
@@ -260,7 +260,7 @@ def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
         return _OF_ENDING.get(ending, Onset.UNKNOWN)
     if first.state != Membership.LOST or departure is None:
         return _OF_STATE.get(first.state, Onset.UNKNOWN)
-    if ending in (Ending.PANIC, Ending.WATCHDOG, Ending.REQUEST):
+    if ending in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG, ShutdownKind.REQUEST):
         return _OF_ENDING[ending]
     if panic_of(incident, absence.node, departure.time_us, departure.time_us):
         return Onset.PANIC
@@ -291,7 +291,7 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     last = last_own_line(incident, absence.node, departure.time_us)
     is_shared = last is not None and any(report.file == last.file for report in departure.reports)
     has_log = last is not None and not (is_shared and _restart_us(absence) is None)  # that of a node cut off ends, too
-    has_log = has_log or (bool(absence.boots) and absence.boots[0].how is Ending.ABRUPT)
+    has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
     has_last_words = logged_by(incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
@@ -344,7 +344,7 @@ def _halt(absence: Absence, begin: Bounds) -> Bounds:
         and fenced
         and not fenced.by_hand
         and absence.boots
-        and absence.boots[0].how is Ending.FENCING
+        and absence.boots[0].how is ShutdownKind.FENCING
     ):
         asked_us = absence.request.time_us if absence.request else None
     return within(

@@ -4,16 +4,16 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import multi_node_resources, serves
+from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.last_state import is_down_now
-from ha_report.incident.history.model import Cause, Period, Span, State
+from ha_report.incident.history.model import PeriodCause, ResourcePeriod, Span, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import Stay, placement, stays_of
-from ha_report.incident.history.witnesses import is_witnessed
+from ha_report.incident.history.run_intervals import Stay, placement, stays_of
+from ha_report.incident.history.unobserved_runs import is_witnessed
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source, base_name
+from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.tolerances import PROMPT_START
 from ha_report.times import utc
 
@@ -28,7 +28,7 @@ class Gap(NamedTuple):
     end_us: int | None  # None: it is not known to run again when the files end
     ended_by: Source | None
     kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
-    cause: Cause | None
+    cause: PeriodCause | None
     ran_before: bool = True  # False: it begins with a failed start, or with a stop that is the first line about it
 
     @property
@@ -96,7 +96,9 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
     if history_of(incident).unwanted_now(name) == REMOVED:
         return True
     gaps, stays = gaps_of(incident, name), stays_of(incident, name)
-    is_stopped_otherwise = bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (Cause.LOST_NODE, Cause.REQUEST)
+    is_stopped_otherwise = (
+        bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
+    )
     return (
         is_stopped_otherwise and bool(stays) and stays[-1].first.operation == "start" and stays[-1].begin_us > time_us
     )
@@ -130,13 +132,13 @@ def _of_resource(incident: Incident, name: str) -> Iterator[Gap]:
             latest = stay
 
 
-def _is_later(stay: Stay, after: Period) -> bool:
+def _is_later(stay: Stay, after: ResourcePeriod) -> bool:
     """Say whether a stay began after another had ended; a log in whole seconds gives a quick move one time."""
     is_stop_and_start = (after.operation, stay.first.operation) == ("stop", "start")
     return stay.begin_us > (after.begin_us or 0) or (stay.begin_us == after.begin_us and is_stop_and_start)
 
 
-def _first_sign(incident: Incident, name: str, before_us: int) -> Period | None:
+def _first_sign(incident: Incident, name: str, before_us: int) -> ResourcePeriod | None:
     """Return the failure or stop that shows a resource down before its first known stay: the logs may begin after its start."""
     signs = [
         period
@@ -147,14 +149,14 @@ def _first_sign(incident: Incident, name: str, before_us: int) -> Period | None:
     return min(signs, key=lambda period: period.begin_us or 0, default=None)
 
 
-def _is_sign(period: Period, *, will_run: bool) -> bool:
+def _is_sign(period: ResourcePeriod, *, will_run: bool) -> bool:
     """A resource that runs later was not yet meant to run when a probe of it failed."""
-    if period.cause == Cause.FAILURE:
+    if period.cause == PeriodCause.FAILURE:
         return period.operation == "start" or not will_run
     return period.operation == "stop" and period.state == State.STOPPED
 
 
-def _gap(incident: Incident, first: Period, stay: Stay | None, *, ran_before: bool) -> Iterator[Gap]:
+def _gap(incident: Incident, first: ResourcePeriod, stay: Stay | None, *, ran_before: bool) -> Iterator[Gap]:
     """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have run on."""
     name, begin_us = first.resource, first.begin_us or 0
     if stay is None:
@@ -177,7 +179,11 @@ def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[G
     for span in unwanted:
         if span.end_us <= begin_us or span.begin_us >= end_us:
             continue
-        is_its_cause = not span.is_exact and gap.cause not in (Cause.FAILURE, Cause.LOST_NODE, Cause.DEPENDENCY)
+        is_its_cause = not span.is_exact and gap.cause not in (
+            PeriodCause.FAILURE,
+            PeriodCause.LOST_NODE,
+            PeriodCause.DEPENDENCY,
+        )
         since_us = begin_us if is_its_cause else span.begin_us
         if since_us >= END_OF_TIME - 1:
             break
@@ -187,15 +193,15 @@ def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[G
         is_prompt = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
         is_last = span.end_us >= end_us or is_prompt
         until_us = gap.end_us if is_last else span.end_us
-        yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=Cause.REQUEST)
+        yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=PeriodCause.REQUEST)
         if is_last:
             return
-        begin_us, gap = span.end_us, gap._replace(cause=Cause.FAILURE if has_failed else None)
+        begin_us, gap = span.end_us, gap._replace(cause=PeriodCause.FAILURE if has_failed else None)
     yield gap._replace(begin_us=begin_us)
 
 
 @per_incident
-def _failed_starts(incident: Incident, name: str) -> TimeIndex[Period]:
+def _failed_starts(incident: Incident, name: str) -> TimeIndex[ResourcePeriod]:
     periods = (period for of_node in history_of(incident).periods[name].values() for period in of_node)
-    failed = (period for period in periods if period.cause == Cause.FAILURE and period.operation == "start")
+    failed = (period for period in periods if period.cause == PeriodCause.FAILURE and period.operation == "start")
     return TimeIndex(failed, lambda period: (period.begin_us or 0, period.begin_us or 0))

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import ResourceState, Source, base_name
+from ha_report.incident.model.core import ResourceState, Source, base_name
 
 _LINES = 400  # of a status that are read
 _COUNT = when_used(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?")

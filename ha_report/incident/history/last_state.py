@@ -4,19 +4,19 @@ from bisect import bisect_left
 from itertools import takewhile
 from typing import NamedTuple
 
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.lookups import (
     FALSE,
     configurations,
     known_nodes,
     levels_of,
     states_of,
 )
-from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, Source, base_name
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.tolerances import ONE_GATHERING

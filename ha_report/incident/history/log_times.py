@@ -12,8 +12,8 @@ from operator import attrgetter
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, logged_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 

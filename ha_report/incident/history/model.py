@@ -4,7 +4,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 
 ANY_NODE = ""  # stands for the nodes of a status that names none
 
@@ -25,7 +25,7 @@ MAY_RUN = (*RUNS, State.POSSIBLY_RUNNING)
 DOES_NOT_RUN = (State.STOPPED, State.NOT_CONFIGURED)
 
 
-class Cause(Enum):
+class PeriodCause(Enum):
     """Why a period began."""
 
     FAILURE = "failure"
@@ -45,12 +45,12 @@ class Observation(NamedTuple):
     source: Source | None
     operation: str | None = None  # whose result shows it
     role: str | None = None  # "Started", "Promoted", "Unpromoted"; None: the line does not show one
-    cause: Cause | None = None
+    cause: PeriodCause | None = None
     is_exact: bool = True  # False: the state began at some time before `time_us`
     is_logged: bool = False  # by the node or the DC when it happened, and not in a later record
 
 
-class Period(NamedTuple):
+class ResourcePeriod(NamedTuple):
     """A time in which a resource was in one state on a node."""
 
     resource: str
@@ -60,7 +60,7 @@ class Period(NamedTuple):
     end_us: int | None  # None: it lasts when the files end, or what ended it has no time
     role: str | None = None  # in which it runs, or ran until an operation failed
     is_exact: bool = False  # False: it began at some time before `begin_us`
-    cause: Cause | None = None  # None: the files do not show it
+    cause: PeriodCause | None = None  # None: the files do not show it
     operation: str | None = None  # whose result began it
     source: Source | None = None  # the line that began it
     confirmed_us: int | None = None

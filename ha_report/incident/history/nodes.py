@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     any_between,
@@ -23,13 +23,13 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
-from ha_report.incident.history.statuses import Status, statuses
+from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import MEMBER, SCHEDULER_INPUT, Event, Source
+from ha_report.incident.model.core import MEMBER, SCHEDULER_INPUT, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.daemon_deaths import ends_of_corosync
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
-from ha_report.incident.nodes.members_left import GONE
+from ha_report.incident.nodes.membership_changes import GONE
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
@@ -288,7 +288,7 @@ def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
                 yield _Sighting(status.order_us, _SHOWN, status.time_us, node, state, status.source)
 
 
-def _is_connecting(status: Status, node: str) -> bool:
+def _is_connecting(status: ClusterStatus, node: str) -> bool:
     """Say whether a status has a remote node as online only because the cluster tries to reach it."""
     return any(row.id == node and row.role in ("Starting", "Stopped") for row in status.snapshot.resources)
 

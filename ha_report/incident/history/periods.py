@@ -8,28 +8,29 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import multi_node_resources
+from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.intentions import REMOVED, unwanted_times
+from ha_report.incident.history.disabled_periods import REMOVED, unwanted_times
 from ha_report.incident.history.log_times import LogTimes
+from ha_report.incident.history.mode_switches import has_left_running
 from ha_report.incident.history.model import (
     ANY_NODE,
     DOES_NOT_RUN,
     MAY_RUN,
     RUNS,
-    Cause,
     Membership,
     NodePeriod,
     Observation,
-    Period,
+    PeriodCause,
+    ResourcePeriod,
     Span,
     State,
 )
 from ha_report.incident.history.nodes import modes, node_periods
 from ha_report.incident.history.results import result_observations
 from ha_report.incident.history.statuses import (
-    Status,
+    ClusterStatus,
     recorded_on_lost_nodes,
     recorded_operation_times,
     shown_resources,
@@ -38,9 +39,8 @@ from ha_report.incident.history.statuses import (
     with_recorded_begin,
 )
 from ha_report.incident.history.stop_causes import StopCauses
-from ha_report.incident.history.switches import has_left_running
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_line, silent_since
 from ha_report.incident.tolerances import (
     CLOCKS,
@@ -53,12 +53,12 @@ from ha_report.incident.tolerances import (
 
 # What a new state of a node means for the resources that ran on it.
 _AFTER_NODE = {
-    Membership.SHUT_DOWN: (State.STOPPED, Cause.REQUEST),
+    Membership.SHUT_DOWN: (State.STOPPED, PeriodCause.REQUEST),
     Membership.LEFT: (State.STOPPED, None),
-    Membership.FENCED: (State.STOPPED, Cause.LOST_NODE),
-    Membership.BOOTED: (State.STOPPED, Cause.LOST_NODE),
-    Membership.LOST: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),
-    Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
+    Membership.FENCED: (State.STOPPED, PeriodCause.LOST_NODE),
+    Membership.BOOTED: (State.STOPPED, PeriodCause.LOST_NODE),
+    Membership.LOST: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),
+    Membership.STARTING: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),  # without a stop before
     Membership.UNKNOWN: (State.UNKNOWN, None),
 }
 
@@ -66,14 +66,14 @@ _AFTER_NODE = {
 class History(NamedTuple):
     """The states of all resources and nodes over time."""
 
-    periods: Mapping[str, Mapping[str, Sequence[Period]]]  # resource -> node -> in order of time
+    periods: Mapping[str, Mapping[str, Sequence[ResourcePeriod]]]  # resource -> node -> in order of time
     nodes: Mapping[str, Sequence[NodePeriod]]
     modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
     unwanted: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
     results: Sequence[Observation]  # of operations, in order of time
     times: LogTimes
 
-    def last(self, resource: str) -> dict[str, Period]:
+    def last(self, resource: str) -> dict[str, ResourcePeriod]:
         """Return the state of a resource on each node when the files end."""
         return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
 
@@ -121,7 +121,7 @@ class _Removal(NamedTuple):
     begins: bool
 
 
-_Evidence = Observation | NodePeriod | _Removal | Status
+_Evidence = Observation | NodePeriod | _Removal | ClusterStatus
 
 
 def _evidence(
@@ -161,7 +161,7 @@ class _Recorder:
     """Begins, confirms and ends periods."""
 
     def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
-        self.periods: dict[str, dict[str, list[Period]]] = {}
+        self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
         self._incident = incident
         self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
         self._status_files = {snapshot.file for snapshot in incident.snapshots}
@@ -181,7 +181,7 @@ class _Recorder:
         else:
             self._add_status(evidence)
 
-    def _last(self, resource: str, node: str) -> Period | None:
+    def _last(self, resource: str, node: str) -> ResourcePeriod | None:
         periods = self.periods.get(resource, {}).get(node)
         return periods[-1] if periods else None
 
@@ -225,9 +225,9 @@ class _Recorder:
             if periods[-1].state not in RUNS:
                 state = State.STOPPED if removal.begins else State.UNKNOWN
                 known_us = time_us if time_us < END_OF_TIME - 1 else None
-                self._observe(Observation(known_us, name, node, state, span.source, cause=Cause.REQUEST))
+                self._observe(Observation(known_us, name, node, state, span.source, cause=PeriodCause.REQUEST))
 
-    def _add_status(self, status: Status) -> None:
+    def _add_status(self, status: ClusterStatus) -> None:
         shown = shown_resources(status)
         for name, instances in shown.items():
             observations = list(status_observations(status, name, instances))
@@ -239,40 +239,40 @@ class _Recorder:
         for node in status.node_states if shown else ():
             self._end_unlisted(status, node, shown)
 
-    def _end_unlisted(self, status: Status, node: str, shown: Container[str]) -> None:
+    def _end_unlisted(self, status: ClusterStatus, node: str, shown: Container[str]) -> None:
         """End what ran on a node and a status does not list there: it lists all that it knows to be active."""
         for name in list(self._active[node]):
             unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
             if node not in status.blind_to and name not in shown:
                 self._add_shown(status, unknown)
             elif node in status.blind_to and self.periods[name][node][-1].state in RUNS:
-                self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=Cause.LOST_NODE))
+                self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE))
 
-    def _add_shown(self, status: Status, observation: Observation) -> None:
+    def _add_shown(self, status: ClusterStatus, observation: Observation) -> None:
         membership = self._membership.get(observation.node)
-        if observation.cause == Cause.LOST_NODE and membership == Membership.CUT_OFF:
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last(observation.resource, observation.node)
         is_recent = before is not None and status.order_us - (before.begin_us or 0) <= NEW_MEMBERSHIP
-        if observation.cause == Cause.LOST_NODE and membership == Membership.FENCED and is_recent:
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.FENCED and is_recent:
             return  # it does not yet show the fencing
-        if before is not None and observation.cause == Cause.FAILURE and self._is_found_stopped(before, status):
+        if before is not None and observation.cause == PeriodCause.FAILURE and self._is_found_stopped(before, status):
             observation = observation._replace(state=State.STOPPED)
         if before is not None and before.state == observation.state:
-            is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == Cause.LOST_NODE
+            is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
             self._observe(observation._replace(role=before.role) if is_lost else observation)
         elif before is None or not self._is_outdated(status, before, observation):
             after_us = (before.confirmed_us or 0) if before else 0
             self._observe(with_recorded_begin(status, observation, after_us))
 
-    def _is_found_stopped(self, last: Period, status: Status) -> bool:
+    def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
         """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
-        if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", Cause.FAILURE):
+        if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
             return False
         logged_us = self._times.covered_until(last.node, last.begin_us or 0)
         return logged_us is not None and status.order_us - logged_us <= ONE_GATHERING
 
-    def _is_outdated(self, status: Status, before: Period, observation: Observation) -> bool:
+    def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
         """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
         if status.time_us is None or not before.is_exact or before.state == State.UNKNOWN:
             return False
@@ -306,32 +306,34 @@ class _Recorder:
         is_exact, source = observation.is_exact and time_us is not None, observation.source
         cause = self._cause(before, observation)
         periods.append(
-            Period(name, node, observation.state, time_us, None, role, is_exact, cause, observation.operation, source, time_us, source)
+            ResourcePeriod(name, node, observation.state, time_us, None, role, is_exact, cause, observation.operation, source, time_us, source)
         )  # fmt: skip
         if observation.state in MAY_RUN:
             self._active[node][name] = None
         else:
             self._active[node].pop(name, None)
 
-    def _ended(self, period: Period, time_us: int | None, *, is_exact: bool) -> list[Period]:
+    def _ended(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
         """Return a period with its end; if the time of the change is not known, an unknown period follows."""
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
         logged_us = self._times.covered_until(period.node, period.confirmed_us) or 0
         end_us = min(max(period.confirmed_us, logged_us), time_us or END_OF_TIME)
-        unknown = Period(period.resource, period.node, State.UNKNOWN, end_us, time_us)
+        unknown = ResourcePeriod(period.resource, period.node, State.UNKNOWN, end_us, time_us)
         return [period._replace(end_us=end_us), *([unknown] if end_us != time_us else [])]
 
-    def _cause(self, before: Period | None, observation: Observation) -> Cause | None:
+    def _cause(self, before: ResourcePeriod | None, observation: Observation) -> PeriodCause | None:
         if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in DOES_NOT_RUN:
             return before.cause or observation.cause
         if observation.cause is not None or observation.operation is None:
             return observation.cause
         if observation.operation in ("start", "promote", "migrate_from"):
-            return Cause.PLACEMENT
+            return PeriodCause.PLACEMENT
         if observation.operation == "monitor":
             return (
-                Cause.FAILURE if before is not None and before.state in RUNS and observation.state not in RUNS else None
+                PeriodCause.FAILURE
+                if before is not None and before.state in RUNS and observation.state not in RUNS
+                else None
             )
         if observation.time_us is None:
             return None
@@ -339,11 +341,11 @@ class _Recorder:
         return self._causes.of_stop(observation.resource, observation.node, since_us, observation.time_us)
 
 
-def _role(before: Period | None, observation: Observation) -> str | None:
+def _role(before: ResourcePeriod | None, observation: Observation) -> str | None:
     """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
     kept = before.role if before is not None else None
     if observation.state == State.POSSIBLY_RUNNING:
-        return kept if observation.cause == Cause.FAILURE else observation.role
+        return kept if observation.cause == PeriodCause.FAILURE else observation.role
     if observation.state == State.RUNNING:
         return observation.role or (kept if kept != "Promoted" else "Unpromoted") or "Started"
     return observation.role

@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.incident.event_lookups import any_between, distinct_events, events_of
 from ha_report.incident.history.log_times import LogTimes
-from ha_report.incident.history.model import Cause, Observation, State
+from ha_report.incident.history.model import Observation, PeriodCause, State
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
+from ha_report.incident.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
@@ -71,13 +71,13 @@ def _is_result(result: Event | FailedOperation) -> bool:
     return bool(result.resource and result.node) and has_ended and result.operation in _TELLING
 
 
-def _shown(operation: str, rc: int | None) -> tuple[State, str | None, Cause | None]:
+def _shown(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause after a result."""
     if operation == "monitor" and rc in _AFTER_MONITOR:
         return *_AFTER_MONITOR[rc], None
     if rc == OcfRc.OK and operation in AFTER_SUCCESS:
         return *AFTER_SUCCESS[operation], None
-    return State.POSSIBLY_RUNNING, None, Cause.FAILURE
+    return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
 
 
 def _of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
@@ -104,7 +104,7 @@ def _of_record(incident: Incident, failed: FailedOperation) -> Observation:
         source=next(iter(failed.sources), None),
         operation=failed.operation,
         role=role,
-        cause=Cause.FAILURE,
+        cause=PeriodCause.FAILURE,
     )
 
 

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.lookups import (
     TRUE,
     agent_of,
     group_of,
@@ -15,19 +15,19 @@ from ha_report.incident.configuration_lookups import (
     serves,
 )
 from ha_report.incident.event_lookups import failed_by_resource
+from ha_report.incident.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
+from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gaps_of
+from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
-from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
-from ha_report.incident.history.listing import Members, last_status, members_of
 from ha_report.incident.history.log_times import joined
-from ha_report.incident.history.model import MAY_RUN, Cause
+from ha_report.incident.history.model import MAY_RUN, PeriodCause
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.run_intervals import doubles
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.stays import doubles
-from ha_report.incident.history.weak_services import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import PROMOTED, base_name
+from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.times import microseconds
 
@@ -43,7 +43,7 @@ class Outage(NamedTuple):
     trouble: Trouble
     since_us: int | None
     failed_us: int | None  # its first failure, where the files do not show that it ran before
-    cause: Cause | None = None
+    cause: PeriodCause | None = None
     group: str | None = None  # that holds it, and is out of service with it
 
 
@@ -244,11 +244,11 @@ def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str])
         )
     gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _lasts(gap)]
     first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
-    if first is not None and (first.ran_before or first.cause != Cause.FAILURE):
+    if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
         return outage._replace(since_us=first.begin_us, cause=first.cause)
     lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
-        return outage._replace(since_us=min(losses), cause=Cause.LOST_NODE)
+        return outage._replace(since_us=min(losses), cause=PeriodCause.LOST_NODE)
     failed = (each for member in members for each in failed_by_resource(incident).get(member, ()))
     failures = (microseconds(each.time) for each in failed if each.time)
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
@@ -276,7 +276,7 @@ def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
 
 def _recovery(name: str, gaps: list[Gap]) -> Recovery:
     """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
-    begins = sorted(gap.begin_us for gap in gaps if gap.cause != Cause.REQUEST)
+    begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
     spans = list(joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
     unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
     return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)

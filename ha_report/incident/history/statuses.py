@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.bounds import Bounds
-from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
+from ha_report.incident.history.model import ANY_NODE, Observation, PeriodCause, State
 from ha_report.incident.history.results import AFTER_SUCCESS
+from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import (
+from ha_report.incident.model.core import (
     MEMBER,
     PROMOTED,
     RUNNING,
@@ -31,7 +31,7 @@ from ha_report.times import MILLISECOND, SECOND
 _BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
 
 
-class Status(NamedTuple):
+class ClusterStatus(NamedTuple):
     """A snapshot that shows the state of nodes or resources."""
 
     snapshot: Snapshot
@@ -65,7 +65,7 @@ class Status(NamedTuple):
 
 
 @per_incident
-def statuses(incident: Incident) -> tuple[Status, ...]:
+def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
     """Return the statuses in order of time, those without a time last."""
     saved, fencing = _saved_inputs(incident), not fencing_is_off(incident)
     collected = _times_of_collection(incident)
@@ -102,7 +102,7 @@ def _times_of_collection(incident: Incident) -> dict[str, int | None]:
     return found
 
 
-def _order(status: Status) -> tuple[int, int, int]:
+def _order(status: ClusterStatus) -> tuple[int, int, int]:
     """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
     snapshot = status.snapshot
     number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
@@ -135,7 +135,7 @@ def _is_same_instant(logged_us: int, taken_us: int) -> bool:
     return abs(logged_us - taken_us) <= ZONES and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
 
 
-def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> Status:
+def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> ClusterStatus:
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
     mine = _view_of(snapshot, views)
     apart = {
@@ -147,7 +147,7 @@ def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *,
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
     }
     shown = {name: state for name, state in states.items() if name not in apart}
-    return Status(snapshot, time_us, shown, frozenset(apart | unsure))
+    return ClusterStatus(snapshot, time_us, shown, frozenset(apart | unsure))
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
@@ -168,13 +168,13 @@ def _knows_better(own: View, other: View) -> bool:
     return own.is_of_member and own is not other and (own.contradicts(other) or not is_later)
 
 
-def shown_resources(status: Status) -> dict[str, list[ResourceState]]:
+def shown_resources(status: ClusterStatus) -> dict[str, list[ResourceState]]:
     """Return the instances of each resource whose state a status shows."""
     shown = (instance for instance in status.snapshot.resources if instance.role or instance.failed or instance.node)
     return grouped(shown, lambda instance: base_name(instance.id))
 
 
-def status_observations(status: Status, name: str, instances: list[ResourceState]) -> Iterator[Observation]:
+def status_observations(status: ClusterStatus, name: str, instances: list[ResourceState]) -> Iterator[Observation]:
     """Yield the state of a resource on each node that a status can know."""
     active = {instance.node or ANY_NODE: instance for instance in instances if instance.runs}
     nodes = () if ANY_NODE in active else status.node_states or (ANY_NODE,) * (not active)
@@ -189,25 +189,25 @@ def status_observations(status: Status, name: str, instances: list[ResourceState
             yield Observation(status.time_us, name, node, State.STOPPED, source, is_exact=False)
 
 
-def _awaits_probe(status: Status, name: str, node: str) -> bool:
+def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
     """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
     is_member = status.node_states.get(node, "").startswith((*MEMBER, "pending"))
     return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 
 
-def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, Cause | None]:
+def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
     role = "Promoted" if instance.role in PROMOTED else "Unpromoted" if instance.role in UNPROMOTED else "Started"
     if (node_state or "").startswith("offline") or node_state == "unclean (offline)":
-        return State.POSSIBLY_RUNNING, None, Cause.LOST_NODE
+        return State.POSSIBLY_RUNNING, None, PeriodCause.LOST_NODE
     if instance.failed or instance.blocked:
-        return State.POSSIBLY_RUNNING, None, Cause.FAILURE
+        return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
     if instance.role not in RUNNING or (node_state or "").startswith(("unclean", "maintenance")):
         return State.POSSIBLY_RUNNING, role if instance.role in RUNNING else None, None
     return State.PROMOTED if role == "Promoted" else State.RUNNING, role, None
 
 
-def with_recorded_begin(status: Status, observation: Observation, after_us: int) -> Observation:
+def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int) -> Observation:
     """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
     action = status.snapshot.last_actions.get((observation.resource, observation.node))
     if action is None or AFTER_SUCCESS[action.operation][0] != observation.state:
@@ -232,7 +232,7 @@ def _time_of_effect(action: LastAction) -> Bounds:
     return Bounds(action.time_us - took_us, action.time_us + (0 if action.is_dated_by_end else took_us))
 
 
-def recorded_on_lost_nodes(status: Status) -> Iterator[Observation]:
+def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
     """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
     for (name, node), action in status.snapshot.last_actions.items() if status.blind_to else ():
         if action and node in status.blind_to:

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 
 from ha_report.incident.event_lookups import TimeIndex, between, events_about, events_of
 from ha_report.incident.history.model import (
-    Cause,
+    PeriodCause,
     Span,
 )
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import (
     DECISION,
     LONGEST_STOP,
@@ -32,28 +32,28 @@ class StopCauses:
             for by_name in (unwanted, modes)
         )
 
-    def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> Cause | None:
+    def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> PeriodCause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
         begin_us = max(running_since_us, time_us - LONGEST_STOP)
         indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
         if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
-            return Cause.REQUEST
+            return PeriodCause.REQUEST
         if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
-            return Cause.REQUEST
+            return PeriodCause.REQUEST
         plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
         plan = next((plan for plan in reversed(plans) if plan.operation in _ENDING), None)
         return None if plan is None else self._of_plan(plan)
 
-    def _of_plan(self, plan: Event) -> Cause | None:
+    def _of_plan(self, plan: Event) -> PeriodCause | None:
         time_us = plan.time_us or 0
         if plan.operation == "Recover":
-            return Cause.FAILURE
+            return PeriodCause.FAILURE
         if (plan.reason or "").startswith(_DEPENDS):
-            return Cause.DEPENDENCY
+            return PeriodCause.DEPENDENCY
         changes = between(events_of(self._incident, "cib-changed"), time_us - DECISION, time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
-            return Cause.REQUEST  # a move or a ban
-        return None if plan.operation == "Restart" else Cause.PLACEMENT
+            return PeriodCause.REQUEST  # a move or a ban
+        return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
 
 
 def _is_about(event: Event, node: str) -> bool:

@@ -1,7 +1,7 @@
 """Reads a file of a node's bundle whose parts each follow a line "==> NAME", when a look-up asks for it."""
 
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Evidence
+from ha_report.incident.model.core import Evidence
 
 _HEADING, _MOST_LINES = "==> ", 5000
 

@@ -5,7 +5,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
-from ha_report.incident.phrases import clean
+from ha_report.incident.wording.phrases import clean
 
 _LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
 _SEARCHED = 2048  # characters of a message
@@ -63,7 +63,7 @@ _WORD = when_used(r"[^\W\d_]{3,}")
 _FOR_DEVELOPERS = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
 
-class Level(IntEnum):
+class LogLevel(IntEnum):
     """The level that a program gave its message."""
 
     LOW = 0  # a warning or less
@@ -80,22 +80,22 @@ class Weight(IntEnum):
     REASON = 2  # and why, or the program cannot go on
 
 
-def level_of(text: str) -> Level:
+def level_of(text: str) -> LogLevel:
     """Return the first level that a message names."""
     found = _LEVEL.search(text[:_SEARCHED])
-    return Level[found.lastgroup.upper()] if found and found.lastgroup else Level.NONE
+    return LogLevel[found.lastgroup.upper()] if found and found.lastgroup else LogLevel.NONE
 
 
 def grave_lines(text: str) -> list[str]:
     """Return the lines of a program that were logged as one, without those of a low level unless there are no others."""
     lines = _NEXT_LINE.split(text)
-    return [line for line in lines if level_of(line) is not Level.LOW] or lines
+    return [line for line in lines if level_of(line) is not LogLevel.LOW] or lines
 
 
 def clause_of(text: str) -> str:
     """Return a message without its time and tags; of several lines in one, the first grave one."""
     lines = _NEXT_LINE.split(_WRITER.sub("", clean(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED])
-    grave = (line for line in lines if level_of(line) >= Level.ERROR or clarity(line) >= Clarity.REASON)
+    grave = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
     words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines)) if len(lines) > 1 else lines[0]))
     words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
     return _without_middle(words.rstrip(".! "), _LONGEST)
@@ -109,9 +109,9 @@ def _without_middle(words: str, longest: int) -> str:
     return f"{words[:half].rsplit(' ', 1)[0]} … {words[-half:].split(' ', 1)[-1]}"
 
 
-def weight_of(words: str, level: Level) -> Weight:
+def weight_of(words: str, level: LogLevel) -> Weight:
     """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
-    if level is Level.LOW or _IN_PASSING.search(words):
+    if level is LogLevel.LOW or _IN_PASSING.search(words):
         return Weight.NOTHING
     if is_general(words):
         return Weight.TROUBLE
@@ -119,10 +119,10 @@ def weight_of(words: str, level: Level) -> Weight:
         return Weight.REASON
     if is_restating(words) or _ONLY_FAILED.search(words):
         return Weight.NOTHING
-    if level is Level.FATAL or _ACTION_AND_REASON.search(words) or (_AT_LINE.search(words) and is_complaint(words)):
+    if level is LogLevel.FATAL or _ACTION_AND_REASON.search(words) or (_AT_LINE.search(words) and is_complaint(words)):
         return Weight.REASON
     is_trouble = clarity(words) >= Clarity.EVENT or (clarity(words) >= Clarity.TROUBLE and names_something(words))
-    return Weight.TROUBLE if is_trouble or level is Level.ERROR else Weight.NOTHING
+    return Weight.TROUBLE if is_trouble or level is LogLevel.ERROR else Weight.NOTHING
 
 
 def is_complaint(words: str) -> bool:
@@ -144,7 +144,7 @@ def are_telling(lines: list[str]) -> list[bool]:
 def _is_telling(shape: bytes) -> bool:
     text = shape.decode()
     level = level_of(text)
-    is_trouble = is_complaint(text) if level is Level.NONE else level is not Level.LOW
+    is_trouble = is_complaint(text) if level is LogLevel.NONE else level is not LogLevel.LOW
     return is_trouble or _WELL.search(text) is not None
 
 

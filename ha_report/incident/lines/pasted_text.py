@@ -1,7 +1,7 @@
 """The lines of any program in files that somebody chose, such as a paste or a single log; not in a collector's bundle."""
 
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Evidence, InputFile, Source
+from ha_report.incident.model.core import Evidence, InputFile, Source
 
 _REACH = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
 _UNPACKED = 10_000  # lines: so far a compressed file is unpacked a second time

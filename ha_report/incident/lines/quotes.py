@@ -18,7 +18,7 @@ from typing import BinaryIO
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.kept_lines import KeptLines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.core import Evidence, Source
 
 LONGEST = 2000  # characters of a line that are quoted
 CONTEXT_LINES = 3  # lines before and after a proof that are quoted with it

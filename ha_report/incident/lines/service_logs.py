@@ -9,14 +9,14 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.config_differences import config_files
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.cluster_config.service_names import is_one_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_at, stamp_of, stamps_of
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.service_names import is_one_of
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND, instant
 
 COLLECTED = "service_logs.txt"
@@ -111,7 +111,7 @@ def service_log_between(
                     yield second * SECOND, section.path, line
 
 
-def _second_in(written: Stamp, zones_s: set[int], first: int, last: int) -> int | None:
+def _second_in(written: PartialTimestamp, zones_s: set[int], first: int, last: int) -> int | None:
     """Return the second from `first` to `last` that a clock in one of the zones shows as `written`."""
     for zone_s in sorted(zones_s):
         second = first + (written.second - zone_s - first) % DAY_S
@@ -193,7 +193,7 @@ def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:
     yield _Section(path, is_test, tuple(lines))
 
 
-def _clocks(incident: Incident, trouble: Trouble) -> list[Stamp]:
+def _clocks(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
     """Return when it failed as a service may write it: in the time of its node, and in UTC."""
     return [*stamps_of(incident, trouble), *(() if trouble.time_us is None else [stamp_at(trouble.time_us)])]
 
@@ -207,7 +207,7 @@ def _length_s(incident: Incident, trouble: Trouble) -> int:
     return _BEFORE_S if begin_us is None or end_us is None else (end_us - begin_us) // SECOND + 1
 
 
-def _near(lines: tuple[Evidence, ...], clocks: list[Stamp], before_s: int) -> Iterator[Evidence]:
+def _near(lines: tuple[Evidence, ...], clocks: list[PartialTimestamp], before_s: int) -> Iterator[Evidence]:
     """Yield the lines written shortly before a time or at it; one without a time belongs to the line before it."""
     near = False
     for line in lines:

@@ -11,13 +11,13 @@ from ha_report.incident.event_lookups import time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
-from ha_report.incident.lines.stamps import DAY_S, are_days_apart, clock_of
-from ha_report.incident.model import Event, Evidence, InputFile, Source
-from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, clock_of
+from ha_report.incident.model.core import Event, Evidence, InputFile, Source
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_system import denials_near
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.run_periods import good_periods, period_of
-from ha_report.incident.trouble import Period
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
 _MOST_AHEAD = 2000  # places around which lines are read ahead
@@ -68,7 +68,7 @@ def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tupl
             yield line, second * SECOND
 
 
-def hosts_near(incident: Incident, node: str | None, period: Period) -> set[str | None]:
+def hosts_near(incident: Incident, node: str | None, period: TimeRange) -> set[str | None]:
     """Return the names under which a node writes to those logs in a period: other hosts may write to them, too."""
     anchors = (anchor for at in _instants(*period) for anchor in _anchors(incident, node, at))
     return {None, node, *(incident.fields_of(incident.quotes.evidence(anchor).text).node for anchor in anchors)}

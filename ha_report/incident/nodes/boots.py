@@ -12,10 +12,10 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, time_or_end, written_by
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.stamps import DAY_S, clock_of
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.lines.timestamps import DAY_S, clock_of
+from ha_report.incident.model.core import Event, Evidence, Source
+from ha_report.incident.model.node_system import ListedBoot, SystemFacts
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import ListedBoot, SystemFacts
 from ha_report.incident.tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
 from ha_report.times import SECOND
 

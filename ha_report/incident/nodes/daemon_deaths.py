@@ -18,8 +18,8 @@ from ha_report.incident.event_lookups import (
     written_by,
 )
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
 COROSYNC = "corosync"

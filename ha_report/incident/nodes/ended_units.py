@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import agent_of, configured_resources, machine_facts
+from ha_report.incident.cluster_config.lookups import agent_of, configured_resources, machine_facts
 from ha_report.incident.event_lookups import LONGEST, between, events_of, logged_by
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, OcfRc, base_name
+from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.tolerances import UNIT_REPORTED
 

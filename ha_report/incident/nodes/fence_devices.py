@@ -7,8 +7,7 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import (
+from ha_report.incident.cluster_config.lookups import (
     FALSE,
     configured_resources,
     fencing_option,
@@ -17,11 +16,12 @@ from ha_report.incident.configuration_lookups import (
 )
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, results_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, OcfRc, ResourceState, base_name
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import agent_message
-from ha_report.incident.phrases import clean
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import Event, OcfRc, ResourceState, base_name
+from ha_report.incident.operations.folded_failures import agent_message
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCKS, FENCING_DEVICE
+from ha_report.incident.wording.phrases import clean
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = when_used(r"[^\s,;]+")

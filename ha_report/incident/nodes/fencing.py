@@ -19,10 +19,10 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import agent_statements
-from ha_report.incident.nodes.members_left import times_as_member
+from ha_report.incident.nodes.membership_changes import times_as_member
 from ha_report.incident.tolerances import (
     CLOCKS,
     FENCING_DEVICE,

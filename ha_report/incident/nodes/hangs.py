@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.incident.grouping import grouped, in_runs
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import HANG_BEGINS, HANG_REPORTED, TIMEOUTS_TOGETHER
 
 

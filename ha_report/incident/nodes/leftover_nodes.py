@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.incident.canonical_names import aliases_among
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.cluster_config.lookups import node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import MEMBER, Evidence, NodeState, Snapshot, Source, has_name
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import MEMBER, Evidence, NodeState, Snapshot, Source, has_name
 
 _LONGEST_STATUS = 400  # lines of a status in which the entry is searched
 

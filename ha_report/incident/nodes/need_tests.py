@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
-from ha_report.incident.system_facts import Need
 
 EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"
 

@@ -3,11 +3,11 @@
 Each answer is a row with its line.  None means that the files do not tell.
 """
 
-from ha_report.incident.configuration import FileSystem, ListeningPort, MachineFacts
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import FileSystem, ListeningPort, MachineFacts
+from ha_report.incident.model.node_system import Account, Agent, HostEntry, Mount, PathStatus, SystemSetting, UnitFile
 from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import Account, Agent, HostEntry, Mount, PathStatus, Setting, UnitFile
 
 READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
 _FULL_PERCENT = 100
@@ -51,13 +51,13 @@ def host_entry(incident: Incident, node: str, name: str) -> HostEntry | None:
     return next((row for row in system_of(incident, node).hosts if name.lower() in map(str.lower, row.names)), None)
 
 
-def sysctl_of(incident: Incident, node: str, name: str) -> Setting | None:
+def sysctl_of(incident: Incident, node: str, name: str) -> SystemSetting | None:
     """Return a setting of the kernel."""
     return next((row for row in reversed(system_of(incident, node).sysctls) if row.name == name), None)
 
 
 @per_incident
-def packages_of(incident: Incident, node: str) -> dict[str, Setting]:
+def packages_of(incident: Incident, node: str) -> dict[str, SystemSetting]:
     """Return the installed packages by name; none if they are not known."""
     return {row.name: row for row in system_of(incident, node).packages}
 

@@ -8,9 +8,9 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from ha_report.incident.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import Address, Interface, NetworkFacts, Route
+from ha_report.incident.model.core import Source
 from ha_report.incident.tolerances import ONE_GATHERING
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address

@@ -2,11 +2,11 @@
 
 from pathlib import PurePosixPath
 
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import agent_type, configurations, configured_resources, resource_of
+from ha_report.incident.cluster_config.lookups import agent_type, configurations, configured_resources, resource_of
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import PathStatus
 
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened

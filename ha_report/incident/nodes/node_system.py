@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Evidence
-from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.incident.tolerances import DENIAL, LONGEST_UPGRADE
 from ha_report.times import SECOND
 

@@ -7,10 +7,10 @@ from collections import Counter
 from itertools import combinations
 from typing import NamedTuple
 
-from ha_report.incident.configuration import MembersSeen, StackFacts
-from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import MEMBER, Snapshot
+from ha_report.incident.model.configuration import MembersSeen, StackFacts
+from ha_report.incident.model.core import MEMBER, Snapshot
 from ha_report.incident.tolerances import GATHERING_BY_HAND
 
 

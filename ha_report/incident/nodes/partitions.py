@@ -4,15 +4,15 @@ from bisect import bisect_left, bisect_right
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import properties_of
+from ha_report.incident.cluster_config.lookups import properties_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import fencings_while_away
-from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.incident.nodes.members_left import node_names
+from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.tolerances import LINKS_FIRST, LOSS_REPORTED, ONE_MOMENT, QUORUM_REGAINED, ROUNDING
 from ha_report.numerals import natural
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import OpenFile
-from ha_report.incident.configuration_lookups import configured_resources, machine_facts
+from ha_report.incident.cluster_config.lookups import configured_resources, machine_facts
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import OpenFile
 from ha_report.incident.nodes.node_views import is_of_node
-from ha_report.incident.phrases import listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _MOST_NAMED = 3

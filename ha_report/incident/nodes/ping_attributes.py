@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.configuration_lookups import agent_type, configured_resources
+from ha_report.incident.cluster_config.lookups import agent_type, configured_resources
 from ha_report.incident.incident import Incident
 
 _AGENTS = ("ping", "pingd")

@@ -5,11 +5,11 @@ Sources: `remote_node_up()` and `remote_node_down()` of daemons/controld/control
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_about, results_of, written_by
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import CANCELLED, PENDING, Event, OcfRc
-from ha_report.incident.nodes.members_left import GONE
+from ha_report.incident.model.core import CANCELLED, PENDING, Event, OcfRc
+from ha_report.incident.nodes.membership_changes import GONE
 from ha_report.incident.tolerances import LOSS_REPORTED, ROUNDING
 from ha_report.times import MILLISECOND
 

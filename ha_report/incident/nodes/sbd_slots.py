@@ -4,10 +4,10 @@ Sources: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import SbdSlot
-from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
+from ha_report.incident.cluster_config.lookups import machine_facts, sbd_settings
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import SbdSlot
 
 _HARMLESS = ("clear", "test", "exit")
 _START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS

@@ -4,16 +4,16 @@ import re
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.config_differences import config_files, differing_lines
-from ha_report.incident.configuration import ListeningPort
-from ha_report.incident.configuration_lookups import agent_type, resource_of
+from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import ListeningPort
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import Need
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.nodes.service_config_differences import config_files, differing_lines
+from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
 _OF_ACCOUNT = when_used(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")

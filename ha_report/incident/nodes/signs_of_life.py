@@ -10,9 +10,9 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of, time_or_end, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import Departure
-from ha_report.incident.nodes.members_left import node_names
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import Departure
+from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.tolerances import CLOCKS, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
 from ha_report.times import MILLISECOND
 

@@ -7,12 +7,12 @@ Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for th
 
 from typing import NamedTuple
 
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.cluster_config.lookups import node_list
 from ha_report.incident.event_lookups import between, events_of, logged_by
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
-from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.tolerances import LINKS_FIRST, ONE_MOMENT, STALL_REPORTED
 from ha_report.translation import Phrase

@@ -11,8 +11,8 @@ from typing import NamedTuple, TypeVar
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.node_system import SystemSetting, UnitSetting
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import Setting, UnitSetting
 
 OF_PACEMAKER = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
 OWN_FOLDERS = {
@@ -24,7 +24,7 @@ OWN_FOLDERS = {
 }
 _UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a unit counts
 _TYPES = (".service", ".socket", ".mount", ".timer", ".path")
-_Row = TypeVar("_Row", Setting, UnitSetting)
+_Row = TypeVar("_Row", SystemSetting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
 _COMMAND = when_used(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE = when_used(r"(.*) \(ignore_errors=(yes|no)\)")
@@ -38,7 +38,7 @@ class Unit(NamedTuple):
     """A unit on one node; it is empty if the files do not have it."""
 
     name: str
-    properties: Mapping[str, Sequence[Setting]]
+    properties: Mapping[str, Sequence[SystemSetting]]
     lines: tuple[UnitSetting, ...] = ()  # of its files, in the order in which systemd reads them
     is_whole: bool = False  # its own file is among them
 
@@ -47,7 +47,7 @@ class Unit(NamedTuple):
         """The directories that systemd creates for it."""
         return [f"{OWN_FOLDERS[each.name]}/{name}" for each in self.all(*OWN_FOLDERS) for name in each.value.split()]
 
-    def shown(self, name: str) -> Setting | None:
+    def shown(self, name: str) -> SystemSetting | None:
         """Return a property of `systemctl show`."""
         return next(reversed(self.properties.get(name, ())), None)
 
@@ -105,8 +105,8 @@ def unit_on(incident: Incident, node: str, name: str) -> Unit:
 
 
 @per_incident
-def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
-    found: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
+def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[SystemSetting]]]:
+    found: dict[str, dict[str, list[SystemSetting]]] = defaultdict(dict)
     for key, rows in grouped(system_of(incident, node).unit_properties, lambda row: row.name).items():
         unit, _, name = key.partition(" ")
         found[unit][name] = _last_gathered(rows)

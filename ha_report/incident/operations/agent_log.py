@@ -5,7 +5,7 @@ import re
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, FailedOperation, Source, base_name
+from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.incident.tolerances import UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # of the result, in which the agent's lines are looked for

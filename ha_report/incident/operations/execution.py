@@ -17,7 +17,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, any_between
-from ha_report.incident.model import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
+from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.incident.tolerances import (
     LOG_LAG,
     RECORDS_ACROSS_ZONES,

@@ -4,10 +4,10 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
 from ha_report.incident.lines.message_form import grave_lines
-from ha_report.incident.model import OcfRc
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import agent_message, lines_of_agent
-from ha_report.incident.phrases import alternatives, listed, shortened
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.wording.phrases import alternatives, listed, shortened
 from ha_report.translation import Phrase
 
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")

@@ -9,9 +9,9 @@ from operator import itemgetter
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, base_name
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, failures_at, later
+from ha_report.incident.model.core import Event, base_name
+from ha_report.incident.operations.folded_failures import failures, failures_at, later
+from ha_report.incident.operations.model import Failure
 from ha_report.times import SECOND, microseconds
 
 _FAILED_THERE = " failed there"

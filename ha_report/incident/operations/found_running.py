@@ -8,13 +8,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import clone_of, parents_of
+from ha_report.incident.cluster_config.lookups import clone_of, parents_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, results_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc, base_name
+from ha_report.incident.model.core import Event, OcfRc, base_name
+from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.daemon_deaths import deaths
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 

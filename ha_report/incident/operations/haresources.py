@@ -11,7 +11,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import ONE_AGENT_RUN
 
 _TARGET = when_used(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")

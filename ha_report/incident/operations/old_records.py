@@ -7,7 +7,7 @@ monitor fails is restarted.
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_about, events_of, failed_by_resource
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import FailedOperation, OcfRc, Source, base_name
+from ha_report.incident.model.core import FailedOperation, OcfRc, Source, base_name
 from ha_report.incident.tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
 from ha_report.times import SECOND, microseconds
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from ha_report.incident.event_lookups import any_between, events_about, events_of, failed_by_resource
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source, base_name
+from ha_report.incident.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_of_script
 from ha_report.incident.tolerances import ONE_AGENT_RUN
 from ha_report.times import utc

@@ -4,7 +4,7 @@ Sources: OCF resource agent API 1.1; `determine_op_status()`, `remap_operation()
 lib/pengine/unpack.c of Pacemaker 1.0 to 3.0; `services_ocf_exitcode_str()`, `crm_exit_str()` for the texts.
 """
 
-from ha_report.incident.model import CANCELLED, COMPLETE, PENDING, TIMED_OUT, OcfRc
+from ha_report.incident.model.core import CANCELLED, COMPLETE, PENDING, TIMED_OUT, OcfRc
 
 # Text of a return code, lower case, of every version: "unknown error" (to 2.0.2), "error" (2.0.3), "Error occurred" (3.0).
 RC_OF_TEXT = {

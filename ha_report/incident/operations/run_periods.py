@@ -4,15 +4,15 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, any_between, results_of
-from ha_report.incident.history.model import Cause
-from ha_report.incident.history.stays import Stay, stays_of
+from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.run_intervals import Stay, stays_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import (
     DEFAULT_TIMEOUT,
     HEALTHY_BEFORE,
@@ -21,7 +21,7 @@ from ha_report.incident.tolerances import (
     TROUBLE_ONSET,
     USUAL_TIMEOUT,
 )
-from ha_report.incident.trouble import Period
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import microseconds
 
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
@@ -30,18 +30,18 @@ _AMOUNT = when_used(r"([\d.]+)([a-z]*)")
 _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 
 
-def period_of(incident: Incident, failure: Failure) -> Period | None:
+def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
     """Return when the first failed run took place; for a recurring monitor, from the run or the start before it."""
     if (end_us := failure.time_us) is None:
         return None
     usual = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
     if failure.operation != "monitor" or failure.is_probe:
-        return Period(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
+        return TimeRange(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
     begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
     starts = _starts(incident, failure.resource, failure.node)
     if place := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start(incident, failure, failure.node, starts[place - 1]).begin_us)
-    return Period(begin_us, end_us)
+    return TimeRange(begin_us, end_us)
 
 
 def _timeout_us(incident: Incident, failure: Failure) -> int:
@@ -61,7 +61,7 @@ def timeout_ms_in(text: str) -> int | None:
     return round(sum(float(number) * _UNITS_MS[unit] for number, unit in amounts)) or None
 
 
-def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None, Period]]:
+def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None, TimeRange]]:
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
@@ -92,17 +92,17 @@ def _good_stays(incident: Incident, resource: str, node: str | None) -> list[Sta
 
 def _failed_soon(stay: Stay) -> bool:
     is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < START_SETTLED
-    return is_short and stay.after is not None and stay.after.cause is Cause.FAILURE
+    return is_short and stay.after is not None and stay.after.cause is PeriodCause.FAILURE
 
 
-def before(trouble_us: int) -> Period:
+def before(trouble_us: int) -> TimeRange:
     """Return the minutes before a trouble, without the last ones."""
-    return Period(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
+    return TimeRange(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
 
 
-def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) -> Period:
+def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) -> TimeRange:
     begin_us = begin_of_run(incident, failure.first._replace(operation="start", node=node), end_us)
-    return Period(begin_us or end_us - DEFAULT_TIMEOUT, end_us)
+    return TimeRange(begin_us or end_us - DEFAULT_TIMEOUT, end_us)
 
 
 @per_incident

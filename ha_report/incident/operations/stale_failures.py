@@ -7,13 +7,13 @@ stays in the status until a clean-up, or until failure-timeout has passed.
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import resource_of, states_of
-from ha_report.incident.history.model import Period
-from ha_report.incident.history.stays import next_start
+from ha_report.incident.cluster_config.lookups import resource_of, states_of
+from ha_report.incident.history.model import ResourcePeriod
+from ha_report.incident.history.run_intervals import next_start
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.model.core import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
 
 _OVER_ONCE_IT_RUNS = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
@@ -25,7 +25,7 @@ class StaleFailure(NamedTuple):
     failure: Failure
     shown: Source  # the line of the last crm_mon
     shown_us: int | None  # the time of the failure in that line
-    since: Period | None  # the successful start; None: only crm_mon shows that it runs
+    since: ResourcePeriod | None  # the successful start; None: only crm_mon shows that it runs
     only_shown: bool  # the failure is in no log
 
 

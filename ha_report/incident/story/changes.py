@@ -4,16 +4,16 @@ from collections.abc import Iterator, Sequence
 from heapq import merge
 from typing import NamedTuple
 
-from ha_report.incident.changes.change import COMMAND, FILE, OF_CONFIGURATION, PACKAGE, Change, attributed
-from ha_report.incident.changes.listing import changes_of
-from ha_report.incident.facts.listing import during
-from ha_report.incident.facts.model import Fact, Kind
-from ha_report.incident.facts.of_people import change_facts
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import COMMAND, FILE, OF_CONFIGURATION, PACKAGE, Change, attributed
+from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.phrases import date_and_clock, listed
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.model import FactStep
 from ha_report.incident.tolerances import ABOUT, ONE_UPGRADE
+from ha_report.incident.wording.phrases import date_and_clock, listed
 from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -26,10 +26,10 @@ class _Batch(NamedTuple):
     changes: list[Change]
 
 
-def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
+def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the story with each change before what followed it; a step without fractions is at the end of its second."""
 
-    def place(step: Step) -> tuple[bool, int]:
+    def place(step: FactStep) -> tuple[bool, int]:
         is_rounded = step.kind != "changed" and not (step.time_us or 0) % SECOND
         return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
 
@@ -37,13 +37,13 @@ def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
 
 
 @per_incident
-def change_steps(incident: Incident) -> list[Step]:
+def change_steps(incident: Incident) -> list[FactStep]:
     """Return the steps of the changes in order of time."""
     batches = _batches(changes_of(incident))
     single = [change for batch in batches if len(batch.changes) <= _MOST_APART for change in batch.changes]
     summed = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MOST_APART)
     found = [
-        Step(changes[0].time_us, "changed", facts, stating(_with_time(changes[0], sentence), facts))
+        FactStep(changes[0].time_us, "changed", facts, stating(_with_time(changes[0], sentence), facts))
         for changes, sentence in (*_across_nodes(single), *summed)
         if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
     ]
@@ -65,7 +65,7 @@ def _facts(incident: Incident, change: Change) -> list[Fact]:
     if change in change_facts(incident):
         return [change_facts(incident)[change]]
     return [
-        boot for boot in during(incident, (change.time_us, change.time_us), Kind.BOOTED) if boot.node == change.node
+        boot for boot in during(incident, (change.time_us, change.time_us), FactKind.BOOTED) if boot.node == change.node
     ]
 
 

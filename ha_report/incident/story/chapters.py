@@ -3,13 +3,13 @@
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime_from
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source, base_name
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Finding
 from ha_report.incident.tolerances import CHAPTERS_APART, OUTAGE_OF_FAILURE
 from ha_report.times import microseconds
 

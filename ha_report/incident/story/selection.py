@@ -3,30 +3,30 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.cluster_config.lookups import serves
 from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.all_facts import fact_with_id, facts_of, following
 from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
-from ha_report.incident.facts.listing import fact_with_id, facts_of, following
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.bounds import Bounds
-from ha_report.incident.history.model import Cause
+from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import told_time
 
 # Within one instant, causes stand before their effects.
 _ORDER = (
-    Kind.STANDBY, Kind.MAINTENANCE, Kind.CLEANED_UP, Kind.LINK_DOWN, Kind.SPLIT, Kind.ABSENT, Kind.NO_QUORUM, Kind.FAILED,
-    Kind.BANNED, Kind.HELD, Kind.DOWN, Kind.UNSEEN, Kind.DC, Kind.FENCING_REQUESTED, Kind.DEVICE_TRIED, Kind.FENCING_FAILED,
-    Kind.FENCED, Kind.FENCING_CONFIRMED, Kind.RAN, Kind.MOVED, Kind.RESTARTED, Kind.RAN_TWICE, Kind.PROMOTED,
+    FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
+    FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
+    FactKind.FENCED, FactKind.FENCING_CONFIRMED, FactKind.RAN, FactKind.MOVED, FactKind.RESTARTED, FactKind.RAN_TWICE, FactKind.PROMOTED,
 )  # fmt: skip
 _ALWAYS_TOLD = (
-    Kind.FAILED, Kind.RAN_TWICE, Kind.SPLIT, Kind.NO_QUORUM, Kind.FENCING_REQUESTED, Kind.FENCING_FAILED, Kind.FENCED,
-    Kind.FENCING_CONFIRMED,
+    FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED, FactKind.FENCED,
+    FactKind.FENCING_CONFIRMED,
 )  # fmt: skip
-_OFTEN_ROUTINE = (Kind.DEVICE_TRIED, Kind.CLEANED_UP, Kind.HELD, Kind.BANNED, Kind.DC)
-_STARTS = (Kind.RAN, *TRANSFERS)
+_OFTEN_ROUTINE = (FactKind.DEVICE_TRIED, FactKind.CLEANED_UP, FactKind.HELD, FactKind.BANNED, FactKind.DC)
+_STARTS = (FactKind.RAN, *TRANSFERS)
 
 
 class FactBoundary(NamedTuple):
@@ -51,7 +51,9 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
         *_of_modes(incident),
     ]
     failures = {
-        (fact.time_us, source.file): source.line for fact in facts_of(incident, Kind.FAILED) for source in fact.sources
+        (fact.time_us, source.file): source.line
+        for fact in facts_of(incident, FactKind.FAILED)
+        for source in fact.sources
     }
     return sorted(found, key=lambda each: _place(incident, each, failures))
 
@@ -62,21 +64,21 @@ def _place(incident: Incident, boundary: FactBoundary, failures: dict[tuple[int 
     turn = _ORDER.index(fact.kind)
     is_start = fact.kind in _STARTS and not boundary.is_end
     if is_start and any(source.line < failures.get((time_us, source.file), 0) for source in fact.sources[:1]):
-        turn = _ORDER.index(Kind.FAILED) - 1
-    elif boundary.is_end and fact.kind in (Kind.RAN, Kind.PROMOTED) and fact.time_us != time_us:
-        turn = _ORDER.index(Kind.DOWN)
-    elif fact.kind is Kind.BANNED and fact.follows and time_us is not None:
+        turn = _ORDER.index(FactKind.FAILED) - 1
+    elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
+        turn = _ORDER.index(FactKind.DOWN)
+    elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
         time_us = max(time_us, fact_with_id(incident, fact.follows).time_us or 0)
     return END_OF_TIME if time_us is None else time_us, turn
 
 
 def _is_notable(fact: Fact) -> bool:
     """Say whether a fact of the kinds that are often routine is worth a step."""
-    if fact.kind is Kind.DEVICE_TRIED:
+    if fact.kind is FactKind.DEVICE_TRIED:
         return fact.how == "failed"
-    if fact.kind is Kind.CLEANED_UP:
+    if fact.kind is FactKind.CLEANED_UP:
         return fact.follows is not None
-    if fact.kind is Kind.HELD:
+    if fact.kind is FactKind.HELD:
         return fact.how == "blocked" and fact.follows is not None
     return fact.how != "constraint" and fact.begin.earliest_us is not None
 
@@ -84,13 +86,15 @@ def _is_notable(fact: Fact) -> bool:
 def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
     """Yield moves and outages, and the starts and stops that are part of neither."""
     transfers = facts_of(incident, *TRANSFERS)
-    outages = [fact for fact in facts_of(incident, Kind.DOWN, Kind.UNSEEN) if _is_own_step(incident, fact)]
+    outages = [fact for fact in facts_of(incident, FactKind.DOWN, FactKind.UNSEEN) if _is_own_step(incident, fact)]
     yield from map(FactBoundary, (*transfers, *outages))
     starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
-    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, Kind.RAN_TWICE)}
+    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, FactKind.RAN_TWICE)}
     stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
-    for run in facts_of(incident, Kind.RAN, Kind.PROMOTED):
-        if run.how == "started" and (run.kind is Kind.PROMOTED or (run.resource, run.node, run.begin) not in starts):
+    for run in facts_of(incident, FactKind.RAN, FactKind.PROMOTED):
+        if run.how == "started" and (
+            run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
+        ):
             yield FactBoundary(run)
         if run.end and run.end.latest_us and (run.resource, run.end.latest_us) not in stops:
             yield FactBoundary(run, is_end=True)
@@ -100,19 +104,19 @@ def _is_own_step(incident: Incident, outage: Fact) -> bool:
     """Say whether the begin of an outage is told.  What may never have run did not go down, and a move tells a brief one."""
     if outage.node is None or outage.time_us is None or outage.how in ON_PURPOSE:
         return False
-    if outage.kind is Kind.UNSEEN:
-        return outage.lasts and outage.how in (Cause.FAILURE.value, Cause.LOST_NODE.value)
+    if outage.kind is FactKind.UNSEEN:
+        return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
     return not following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
 
 
 def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
     """Yield how nodes and links went and came back.  A fencing that ended a running node has its own step."""
-    for fact in facts_of(incident, Kind.ABSENT, Kind.LINK_DOWN, Kind.SPLIT):
+    for fact in facts_of(incident, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
         if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
             continue  # corosync formed two memberships in a row
-        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and following(incident, fact, Kind.FENCED)
+        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and following(incident, fact, FactKind.FENCED)
         is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
-        if not (fact.kind is Kind.SPLIT or is_fenced or is_unseen):
+        if not (fact.kind is FactKind.SPLIT or is_fenced or is_unseen):
             yield FactBoundary(fact)
         if is_recovery(incident, fact) and not is_unseen:
             yield FactBoundary(fact, is_end=True)
@@ -120,9 +124,9 @@ def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
 
 def _of_modes(incident: Incident) -> Iterator[FactBoundary]:
     """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
-    changed = {fact.time_us for fact in facts_of(incident, Kind.CHANGED)}
+    changed = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
     statuses = {snapshot.file for snapshot in incident.snapshots}
-    for fact in facts_of(incident, Kind.STANDBY, Kind.MAINTENANCE):
+    for fact in facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE):
         is_logged = any(source.file not in statuses for source in fact.sources[:1])
         if fact.time_us not in changed and (is_logged or fact.begin.earliest_us):
             yield FactBoundary(fact)

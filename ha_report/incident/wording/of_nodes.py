@@ -1,9 +1,9 @@
 """The wording of facts on nodes, fencing and the cluster: that one began, that it ended, and that it holds."""
 
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.phrases import listed
 from ha_report.incident.wording.of_resources import repeated
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
@@ -132,44 +132,46 @@ def _fencing_failed(slots: Slots) -> Phrase:
     return repeated(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
 
 
-BEGAN: dict[Kind, Wording] = {
-    Kind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
-    Kind.ABSENT: _went_away,
-    Kind.STANDBY: _standby,
-    Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} was put in maintenance mode {when|}", **slots.words),
-    Kind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
-    Kind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
-    Kind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link(slots), **slots.words),
-    Kind.SPLIT: _split,
-    Kind.NO_QUORUM: _quorum_lost,
-    Kind.FENCING_REQUESTED: _requested,
-    Kind.DEVICE_TRIED: _device_tried,
-    Kind.FENCED: _fenced,
-    Kind.FENCING_FAILED: _fencing_failed,
-    Kind.FENCING_CONFIRMED: lambda slots: Phrase("Someone confirmed by hand {when|} that {node} is off", **slots.words),
-    Kind.TICKET: lambda slots: Phrase("The ticket {detail} was granted {when|}", **slots.words),
-    Kind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
-    Kind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
+BEGAN: dict[FactKind, Wording] = {
+    FactKind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
+    FactKind.ABSENT: _went_away,
+    FactKind.STANDBY: _standby,
+    FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} was put in maintenance mode {when|}", **slots.words),
+    FactKind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
+    FactKind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link(slots), **slots.words),
+    FactKind.SPLIT: _split,
+    FactKind.NO_QUORUM: _quorum_lost,
+    FactKind.FENCING_REQUESTED: _requested,
+    FactKind.DEVICE_TRIED: _device_tried,
+    FactKind.FENCED: _fenced,
+    FactKind.FENCING_FAILED: _fencing_failed,
+    FactKind.FENCING_CONFIRMED: lambda slots: Phrase(
+        "Someone confirmed by hand {when|} that {node} is off", **slots.words
+    ),
+    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} was granted {when|}", **slots.words),
+    FactKind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
+    FactKind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
 }
-ENDED: dict[Kind, Wording] = {
-    Kind.ABSENT: _came_back,
-    Kind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
-    Kind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
-    Kind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
-    Kind.NO_QUORUM: lambda slots: Phrase(
+ENDED: dict[FactKind, Wording] = {
+    FactKind.ABSENT: _came_back,
+    FactKind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
+    FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
+    FactKind.NO_QUORUM: lambda slots: Phrase(
         "{nodes} regained quorum {when|}", nodes=listed(slots.fact.others), **slots.words
     ),
-    Kind.SPLIT: lambda slots: Phrase("The nodes regained contact {when|}", **slots.words),
+    FactKind.SPLIT: lambda slots: Phrase("The nodes regained contact {when|}", **slots.words),
 }
-HOLDS: dict[Kind, Wording] = {
-    Kind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
-    Kind.ABSENT: _is_away,
-    Kind.STANDBY: _is_in_standby,
-    Kind.MAINTENANCE: _is_in_maintenance,
-    Kind.DC: lambda slots: Phrase("{node} is the DC", **slots.words),
-    Kind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
-    Kind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
-    Kind.NO_QUORUM: _has_no_quorum,
-    Kind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
-    Kind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
+HOLDS: dict[FactKind, Wording] = {
+    FactKind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
+    FactKind.ABSENT: _is_away,
+    FactKind.STANDBY: _is_in_standby,
+    FactKind.MAINTENANCE: _is_in_maintenance,
+    FactKind.DC: lambda slots: Phrase("{node} is the DC", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
+    FactKind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
+    FactKind.NO_QUORUM: _has_no_quorum,
+    FactKind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
+    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
 }

@@ -1,7 +1,7 @@
 """The wording of facts on resources: that one began, that it ended, and that it holds."""
 
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.phrases import listed
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
@@ -264,28 +264,28 @@ def _cleaned_up(slots: Slots) -> Phrase:
     return Phrase("The history of {resources} on {node|a node} was erased {when|}", **slots.words)
 
 
-BEGAN: dict[Kind, Wording] = {
-    Kind.RAN: _started,
-    Kind.PROMOTED: _promoted,
-    Kind.FAILED: _failed,
-    Kind.DOWN: _went_down,
-    Kind.UNSEEN: _was_unseen,
-    Kind.NOT_PROMOTED: _was_not_promoted,
-    Kind.MOVED: _moved,
-    Kind.RESTARTED: _restarted,
-    Kind.RAN_TWICE: _ran_twice,
-    Kind.BANNED: _banned,
-    Kind.HELD: _held,
-    Kind.CLEANED_UP: _cleaned_up,
+BEGAN: dict[FactKind, Wording] = {
+    FactKind.RAN: _started,
+    FactKind.PROMOTED: _promoted,
+    FactKind.FAILED: _failed,
+    FactKind.DOWN: _went_down,
+    FactKind.UNSEEN: _was_unseen,
+    FactKind.NOT_PROMOTED: _was_not_promoted,
+    FactKind.MOVED: _moved,
+    FactKind.RESTARTED: _restarted,
+    FactKind.RAN_TWICE: _ran_twice,
+    FactKind.BANNED: _banned,
+    FactKind.HELD: _held,
+    FactKind.CLEANED_UP: _cleaned_up,
 }
-ENDED: dict[Kind, Wording] = {Kind.RAN: _stopped, Kind.PROMOTED: _demoted, Kind.BANNED: _ban_ended}
-HOLDS: dict[Kind, Wording] = {
-    Kind.RAN: _runs,
-    Kind.PROMOTED: _is_promoted,
-    Kind.DOWN: _is_down,
-    Kind.UNSEEN: _is_unseen,
-    Kind.NOT_PROMOTED: _is_not_promoted,
-    Kind.RAN_TWICE: _runs_twice,
-    Kind.BANNED: _is_banned,
-    Kind.HELD: _is_held,
+ENDED: dict[FactKind, Wording] = {FactKind.RAN: _stopped, FactKind.PROMOTED: _demoted, FactKind.BANNED: _ban_ended}
+HOLDS: dict[FactKind, Wording] = {
+    FactKind.RAN: _runs,
+    FactKind.PROMOTED: _is_promoted,
+    FactKind.DOWN: _is_down,
+    FactKind.UNSEEN: _is_unseen,
+    FactKind.NOT_PROMOTED: _is_not_promoted,
+    FactKind.RAN_TWICE: _runs_twice,
+    FactKind.BANNED: _is_banned,
+    FactKind.HELD: _is_held,
 }

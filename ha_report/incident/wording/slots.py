@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.phrases import some
+from ha_report.incident.wording.phrases import some
 from ha_report.translation import Phrase
 
 

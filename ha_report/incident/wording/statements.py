@@ -3,16 +3,16 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from ha_report.incident.facts.all_facts import fact_with_id, facts_of
 from ha_report.incident.facts.interruptions import interruptions
-from ha_report.incident.facts.listing import fact_with_id, facts_of
-from ha_report.incident.facts.model import Fact, Kind, order_of
+from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.grouping import grouped, in_runs
-from ha_report.incident.history.bounds import Bounds, at
+from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
-from ha_report.incident.phrases import some
+from ha_report.incident.model.core import Source
 from ha_report.incident.tolerances import ABOUT
 from ha_report.incident.wording import of_nodes, of_resources
+from ha_report.incident.wording.phrases import some
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since_all, when, when_all
 from ha_report.times import TimeWord
@@ -21,12 +21,20 @@ from ha_report.translation import Phrase
 _BEGAN = of_resources.BEGAN | of_nodes.BEGAN
 _ENDED = of_resources.ENDED | of_nodes.ENDED
 _HOLDS = of_resources.HOLDS | of_nodes.HOLDS
-_TRANSFERS = (Kind.MOVED, Kind.RESTARTED)
-_OF_SEVERAL_NODES = (Kind.RAN, Kind.FAILED, Kind.BANNED, Kind.CLEANED_UP, Kind.BOOTED, Kind.ABSENT, Kind.STANDBY)
-_TIMELESS = (Kind.RAN, Kind.BANNED, Kind.HELD, Kind.UNSEEN)  # that these hold is told without "since"
-_WITH_LENGTH = (Kind.DOWN, Kind.NOT_PROMOTED, Kind.RAN_TWICE, Kind.HELD)
-_COUNTED = (Kind.FAILED, Kind.DEVICE_TRIED)  # their end is their last occurrence
-_OPERATIONS = (Kind.RAN, Kind.PROMOTED)
+_TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
+_OF_SEVERAL_NODES = (
+    FactKind.RAN,
+    FactKind.FAILED,
+    FactKind.BANNED,
+    FactKind.CLEANED_UP,
+    FactKind.BOOTED,
+    FactKind.ABSENT,
+    FactKind.STANDBY,
+)
+_TIMELESS = (FactKind.RAN, FactKind.BANNED, FactKind.HELD, FactKind.UNSEEN)  # that these hold is told without "since"
+_WITH_LENGTH = (FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE, FactKind.HELD)
+_COUNTED = (FactKind.FAILED, FactKind.DEVICE_TRIED)  # their end is their last occurrence
+_OPERATIONS = (FactKind.RAN, FactKind.PROMOTED)
 
 
 class Statement(NamedTuple):
@@ -135,8 +143,8 @@ def told(incident: Incident, facts: Iterable[Fact], clock: Clock | None = TimeWo
 
 def _without_begin(fact: Fact) -> Fact:
     """Return a lasting fact without what its sentence omits, so that equal sentences become one."""
-    how = fact.how if fact.kind not in (Kind.RAN, Kind.ABSENT) else None
-    others = () if fact.kind is Kind.ABSENT else fact.others
+    how = fact.how if fact.kind not in (FactKind.RAN, FactKind.ABSENT) else None
+    others = () if fact.kind is FactKind.ABSENT else fact.others
     return fact._replace(begin=Bounds(), follows=None, how=how, others=others)
 
 
@@ -157,17 +165,19 @@ def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
 
 def told_time(fact: Fact) -> Bounds:
     """Return the time that a statement gives: for what an operation brought about, that of its result."""
-    if fact.kind is Kind.MOVED and fact.how == "found" and fact.end:
+    if fact.kind is FactKind.MOVED and fact.how == "found" and fact.end:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
     time = fact.end or fact.begin if fact.kind in _TRANSFERS else fact.begin
-    is_result = fact.kind is Kind.RESTARTED or (fact.kind in (*_OPERATIONS, Kind.MOVED) and fact.how == "started")
+    is_result = fact.kind is FactKind.RESTARTED or (
+        fact.kind in (*_OPERATIONS, FactKind.MOVED) and fact.how == "started"
+    )
     return at(time.latest_us) if is_result else time
 
 
 def _without_resource(fact: Fact) -> tuple[object, ...]:
-    if fact.kind in (Kind.DOWN, Kind.UNSEEN, Kind.NOT_PROMOTED):
+    if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED):
         return fact.kind, fact.lasts, fact.others, fact.begin.earliest_us is None
-    own = None if fact.resource and fact.kind is not Kind.CHANGED else fact.id
+    own = None if fact.resource and fact.kind is not FactKind.CHANGED else fact.id
     return (
         fact.kind,
         fact.node,
@@ -214,11 +224,11 @@ def _is_together(run: list[Fact], fact: Fact) -> bool:
 def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outage of each move or restart; none unless each has one, as a value for a list must hold for all of it."""
     before = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
-    return before if len(before) == len(facts) and all(each.kind is Kind.DOWN for each in before) else []
+    return before if len(before) == len(facts) and all(each.kind is FactKind.DOWN for each in before) else []
 
 
 def _worded(
-    table: Mapping[Kind, Wording], facts: Sequence[Fact], times: list[Bounds], clock: Clock | None
+    table: Mapping[FactKind, Wording], facts: Sequence[Fact], times: list[Bounds], clock: Clock | None
 ) -> Statement | None:
     wording = table.get(facts[0].kind)
     text = wording(_slots(facts, times, clock)) if wording else None

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from functools import lru_cache
 
 from ha_report.incident.event_lookups import cluster_events
-from ha_report.incident.history.bounds import Bounds
+from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.tolerances import ABOUT, CLOCKS, WIDEST_RANGE
 from ha_report.times import SECOND, TimeWord, instant

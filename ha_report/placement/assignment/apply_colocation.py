@@ -5,10 +5,10 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, and the functions pcm
 
 from enum import Enum
 
+from ha_report.placement.assignment.choose_node import settle, sorted_places
 from ha_report.placement.assignment.colocated_scores import value_of
-from ha_report.placement.assignment.settle import settle, sorted_places
 from ha_report.placement.cib.values import INFINITY, added, is_true, total
-from ha_report.placement.model import Colocation, Kind, Node, Resource, Role, any_open, copied
+from ha_report.placement.model import Colocation, Node, Resource, ResourceKind, Role, any_open, copied
 
 
 class Effect(Enum):
@@ -36,9 +36,9 @@ def effect_of(dependent: Resource, primary: Resource, colocation: Colocation, *,
 
 def apply(dependent: Resource, primary: Resource, colocation: Colocation, *, for_dependent: bool) -> int:
     """Apply a colocation; return by how much it changed the promotion priority of the dependent resource."""
-    if for_dependent and dependent.kind == Kind.GROUP:
+    if for_dependent and dependent.kind == ResourceKind.GROUP:
         return _apply_to_group(dependent, primary, colocation)
-    if primary.kind == Kind.PRIMITIVE:
+    if primary.kind == ResourceKind.PRIMITIVE:
         return _apply_to_primitive(dependent, primary, colocation)
     if primary.unassigned:
         return 0
@@ -143,7 +143,7 @@ def keep_only(dependent: Resource, scores: dict[str, int]) -> None:
 def _interleaves(colocation: Colocation) -> bool:
     """Return whether an instance only needs the instance of the other clone on its node."""
     dependent, primary = colocation.dependent, colocation.primary
-    is_clone = dependent.kind in (Kind.CLONE, Kind.BUNDLE)
+    is_clone = dependent.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
     return is_clone and is_true(dependent.meta.get("interleave")) and dependent.node_max == primary.node_max
 
 
@@ -200,7 +200,7 @@ def _promote_with(dependent: Resource, clone: Resource, colocation: Colocation) 
 
 
 def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Colocation) -> int:
-    if colocation.dependent.kind in (Kind.CLONE, Kind.BUNDLE):
+    if colocation.dependent.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE):
         container = _compatible_container(dependent, bundle)
         if container is not None:
             return apply(dependent, container, colocation, for_dependent=True)
@@ -228,4 +228,8 @@ def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | N
     return next((box for node in nodes for box in containers if _matches(box, node.host, Role.UNKNOWN, None)), None)
 
 
-_APPLY = {Kind.GROUP: _apply_with_group, Kind.CLONE: _apply_with_clone, Kind.BUNDLE: _apply_with_bundle}
+_APPLY = {
+    ResourceKind.GROUP: _apply_with_group,
+    ResourceKind.CLONE: _apply_with_clone,
+    ResourceKind.BUNDLE: _apply_with_bundle,
+}

@@ -7,30 +7,40 @@ from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.capacity import ban_small_nodes, strategy
+from ha_report.placement.assignment.choose_node import settle, sorted_places
 from ha_report.placement.assignment.colocated_scores import add_dependent_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import assign_instances, compare_instances, sort_instances
 from ha_report.placement.assignment.promotion import add_promotion_scores, set_roles
-from ha_report.placement.assignment.settle import settle, sorted_places
 from ha_report.placement.cib.colocations import add_colocation, implied
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Colocation, Kind, Node, Place, Replica, Resource, Role, any_open, copied
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import (
+    Colocation,
+    Node,
+    NodeScore,
+    Replica,
+    Resource,
+    ResourceKind,
+    Role,
+    any_open,
+    copied,
+)
 
 
 class Assigner:
     """Assigns the resources of one moment to nodes."""
 
-    def __init__(self, moment: Moment, *, with_all_scores: bool = True) -> None:
+    def __init__(self, moment: ClusterModel, *, with_all_scores: bool = True) -> None:
         """Prepare for one moment; without `with_all_scores`, scores that decide nothing may be left out."""
         self._moment, self._with_all_scores = moment, with_all_scores
         self._by_kind = {
-            Kind.PRIMITIVE: self._primitive,
-            Kind.GROUP: self._group,
-            Kind.CLONE: self._clone,
-            Kind.BUNDLE: self._bundle,
+            ResourceKind.PRIMITIVE: self._primitive,
+            ResourceKind.GROUP: self._group,
+            ResourceKind.CLONE: self._clone,
+            ResourceKind.BUNDLE: self._bundle,
         }
         self.scores: dict[tuple[Resource, str], int] = {}  # of primitives when they were decided
         self.loads: dict[Resource, dict[str, int]] = {}  # resources that nodes already had then
@@ -92,7 +102,7 @@ class Assigner:
         if not resource.managed:
             resource.next_role = resource.role
             node = resource.current_node
-            settle(resource, Place(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail)
+            settle(resource, NodeScore(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail)
         elif is_on(moment.options, "stop-all-resources"):
             settle(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:
@@ -102,7 +112,7 @@ class Assigner:
                 place = self._best(resource, prefer or most_free)
                 settle(resource, place, stop_if_fail=stop_if_fail)
 
-    def _best(self, resource: Resource, prefer: Node | None) -> Place | None:
+    def _best(self, resource: Resource, prefer: Node | None) -> NodeScore | None:
         """Return the node with the best score: of equal ones the preferred one, then that on which it runs."""
         current = resource.current_node
         places = sorted_places(resource.places, current, strategy(self._moment))
@@ -113,7 +123,7 @@ class Assigner:
         if preferred is not None and preferred.score >= best.score and preferred.is_open:
             return preferred
         parent = resource.parent
-        is_unique_instance = parent is not None and parent.kind == Kind.CLONE and parent.unique
+        is_unique_instance = parent is not None and parent.kind == ResourceKind.CLONE and parent.unique
         if is_unique_instance or best.score <= 0 or not best.node.is_available or current is None:
             return best
         if not current.is_available or current.score < 0:
@@ -200,21 +210,24 @@ class Assigner:
         child.parent.assigning = False
 
 
-def fills_all_nodes(moment: Moment, resource: Resource) -> bool:
+def fills_all_nodes(moment: ClusterModel, resource: Resource) -> bool:
     """Return whether a resource is a clone with an instance for each node, so that its dependents have no say in its place."""
     is_plain = (
-        resource.kind == Kind.CLONE and resource.parent is None and not resource.promotable and not resource.unique
+        resource.kind == ResourceKind.CLONE
+        and resource.parent is None
+        and not resource.promotable
+        and not resource.unique
     )
     return is_plain and resource.instance_max >= len(moment.nodes) and strategy(moment) == "default"
 
 
-def reaches_threshold(moment: Moment, resource: Resource, node: Node) -> bool:
+def reaches_threshold(moment: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return whether a resource failed so often on a node that it is banned from it (migration-threshold)."""
     if resource.migration_threshold == 0 or resource.ignores_failure:
         return False
     return fail_count(moment, resource, node, launched=True).failures >= resource.migration_threshold
 
 
-def is_worn_out(moment: Moment, resource: Resource, node: Node) -> bool:
+def is_worn_out(moment: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return the same, unless the cluster is about to clear these failures."""
     return node.id not in resource.cleared_on and reaches_threshold(moment, resource, node)

@@ -18,13 +18,13 @@ from typing import NamedTuple
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY, is_true, line_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role, holders
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, holders
 
 _Step = tuple[Resource, str]  # the "begin" or the "end" of its start
 
 
-class Block(NamedTuple):
+class StartBlocker(NamedTuple):
     """What a resource waits for."""
 
     why: str  # "no-quorum", "order", "group", "colocation", "container", "connection", "fencing", "stop", "loop"
@@ -39,15 +39,15 @@ class Block(NamedTuple):
 class Blocks:
     """The resources that cannot start, and the instances that cannot be promoted."""
 
-    starts: dict[Resource, Block] = field(default_factory=dict)
-    promotions: dict[Resource, Block] = field(default_factory=dict)
+    starts: dict[Resource, StartBlocker] = field(default_factory=dict)
+    promotions: dict[Resource, StartBlocker] = field(default_factory=dict)
 
     def is_up(self, resource: Resource) -> bool:
         """Return whether a resource will run: for a group all of it, for a clone or bundle any instance."""
-        if resource.kind == Kind.BUNDLE:
+        if resource.kind == ResourceKind.BUNDLE:
             return any(self.is_up(replica.container) for replica in resource.replicas)
-        if resource.children or resource.kind == Kind.GROUP:  # nothing waits for an empty group
-            combine = all if resource.kind == Kind.GROUP else any
+        if resource.children or resource.kind == ResourceKind.GROUP:  # nothing waits for an empty group
+            combine = all if resource.kind == ResourceKind.GROUP else any
             return combine(self.is_up(inner) for inner in resource.children)
         if not resource.managed:
             return bool(resource.active_on) and not (resource.blocked and resource.failed)
@@ -62,15 +62,17 @@ class Blocks:
         )
 
 
-def find_blocks(moment: Moment) -> Blocks:
+def find_blocks(moment: ClusterModel) -> Blocks:
     """Find what cannot start; as one resource waits for another, look until nothing changes."""
     blocks = Blocks()
     if (loop := order_loop(moment)) is not None:
-        blocks.starts = dict.fromkeys(loop.resources, Block("loop", loop=loop))
+        blocks.starts = dict.fromkeys(loop.resources, StartBlocker("loop", loop=loop))
     orders: dict[Resource, list[Order]] = defaultdict(list)
     for order in moment.orders:
         orders[order.then].append(order)
-    waiting = [inner for resource in moment.resources for inner in resource.walk() if inner.kind == Kind.PRIMITIVE]
+    waiting = [
+        inner for resource in moment.resources for inner in resource.walk() if inner.kind == ResourceKind.PRIMITIVE
+    ]
     waiting = [resource for resource in waiting if resource.managed and resource.assigned_to is not None]
     has_changed = True
     while has_changed:
@@ -91,8 +93,8 @@ def find_blocks(moment: Moment) -> Blocks:
 
 
 def _start_blocks(
-    moment: Moment, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
-) -> Iterator[Block]:
+    moment: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
+) -> Iterator[StartBlocker]:
     """Yield what keeps a resource from starting."""
     if _lacks_quorum(moment, resource):
         yield _no_quorum(moment)
@@ -104,21 +106,21 @@ def _start_blocks(
             is_mandatory = colocation.score >= INFINITY and colocation.dependent_role != Role.PROMOTED
             is_possible = colocation.primary_role != Role.PROMOTED or colocation.primary.top.promotable
             if is_mandatory and is_possible and _is_blocked(blocks, colocation.primary):
-                yield Block("colocation", colocation.primary, colocation, colocation.line)
+                yield StartBlocker("colocation", colocation.primary, colocation, colocation.line)
 
 
 def _promotion_blocks(
-    moment: Moment, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
-) -> Iterator[Block]:
+    moment: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
+) -> Iterator[StartBlocker]:
     """Yield what keeps an instance from the promoted role."""
     if not moment.quorate and moment.no_quorum_policy == "demote":
         yield _no_quorum(moment)
     yield from _by_orders(blocks, orders, resource, "promote")
 
 
-def _no_quorum(moment: Moment) -> Block:
+def _no_quorum(moment: ClusterModel) -> StartBlocker:
     line = line_of(option(moment.options, "no-quorum-policy")) or moment.document.root.line  # it has have-quorum
-    return Block("no-quorum", line=line)
+    return StartBlocker("no-quorum", line=line)
 
 
 def _is_blocked(blocks: Blocks, resource: Resource) -> bool:
@@ -127,7 +129,7 @@ def _is_blocked(blocks: Blocks, resource: Resource) -> bool:
     return bool(primitives) and all(primitive in blocks.starts for primitive in primitives)
 
 
-def _lacks_quorum(moment: Moment, resource: Resource) -> bool:
+def _lacks_quorum(moment: ClusterModel, resource: Resource) -> bool:
     if moment.quorate or resource.requires == "nothing" or moment.no_quorum_policy == "ignore":
         return False
     if moment.no_quorum_policy == "freeze":
@@ -137,13 +139,15 @@ def _lacks_quorum(moment: Moment, resource: Resource) -> bool:
     return moment.no_quorum_policy == "stop"
 
 
-def _by_orders(blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource, action: str) -> Iterator[Block]:
+def _by_orders(
+    blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource, action: str
+) -> Iterator[StartBlocker]:
     for holder in holders(resource):
         for order in orders.get(holder, ()):
             if order.then_action == action and not _is_satisfied(blocks, order, resource):
                 runs_elsewhere = order.first_action == "start" and blocks.is_up(order.first[0])
                 node = resource.assigned_to if runs_elsewhere else None
-                yield Block("order", order.first[0], order, order.line, node)
+                yield StartBlocker("order", order.first[0], order, order.line, node)
 
 
 def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
@@ -152,7 +156,7 @@ def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
     if not order.symmetrical and resource.active_on == [resource.assigned_to] and not resource.failed:
         return True
     reaches = blocks.is_promoted if order.first_action == "promote" else blocks.is_up
-    if order.needed and len(order.first) == 1 and order.first[0].kind == Kind.CLONE:
+    if order.needed and len(order.first) == 1 and order.first[0].kind == ResourceKind.CLONE:
         return sum(reaches(instance) for instance in order.first[0].children) >= order.needed
     if order.needed:
         return sum(map(reaches, order.first)) >= order.needed
@@ -161,43 +165,43 @@ def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
 
 def _reached_for(reaches: Callable[[Resource], bool], order: Order, first: Resource, resource: Resource) -> bool:
     """Return whether a resource is ready; an interleaved instance only asks the one on its node."""
-    both_many = first.kind == Kind.CLONE and order.then.kind in (Kind.CLONE, Kind.BUNDLE)
+    both_many = first.kind == ResourceKind.CLONE and order.then.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
     if both_many and is_true(order.then.meta.get("interleave")):
         near = [instance for instance in first.children if resource.assigned_to in instance.nodes()]
         return any(map(reaches, near))
     return reaches(first)
 
 
-def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[Block]:
+def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
     """Yield what a resource is part of, or runs inside, and that does not run."""
     group = resource.parent
-    if group is not None and group.kind == Kind.GROUP and group.ordered:
+    if group is not None and group.kind == ResourceKind.GROUP and group.ordered:
         number = group.children.index(resource)
         before = group.children[number - 1] if number else None
         if before is not None and not blocks.is_up(before):
-            yield Block("group", before, line=before.element.line)
+            yield StartBlocker("group", before, line=before.element.line)
         after = group.children[number + 1 :]
         stuck = next((member for member in after if member.active_on and not member.managed), None)
         if stuck is not None and resource.assigned_to not in resource.active_on:
-            yield Block("stop", stuck, line=stuck.element.line)
+            yield StartBlocker("stop", stuck, line=stuck.element.line)
     launcher = resource.launcher
     if launcher is not None and not blocks.is_up(launcher):
-        yield Block("container", launcher, line=launcher.element.line)
+        yield StartBlocker("container", launcher, line=launcher.element.line)
     node = resource.assigned_to
     connection = node.connection if node is not None else None
     if connection is not None and not blocks.is_up(connection):
-        yield Block("connection", connection, line=connection.element.line)
+        yield StartBlocker("connection", connection, line=connection.element.line)
 
 
-def _by_fencing(moment: Moment, resource: Resource) -> Iterator[Block]:
+def _by_fencing(moment: ClusterModel, resource: Resource) -> Iterator[StartBlocker]:
     """Yield a node on which the resource may still run: a lost one that cannot be fenced, or one that is joining."""
     for node in resource.active_on:
         if node is not resource.assigned_to and node.unclean and not can_fence(moment, node):
-            yield Block("fencing", line=node.state_line, node=node)
+            yield StartBlocker("fencing", line=node.state_line, node=node)
     if not resource.active_on:
         for node in moment.nodes:
             if node.pending and node.online and not node.unclean and node.id not in resource.probed_on:
-                yield Block("joining", line=node.state_line, node=node)
+                yield StartBlocker("joining", line=node.state_line, node=node)
 
 
 class OrderLoop(NamedTuple):
@@ -207,7 +211,7 @@ class OrderLoop(NamedTuple):
     orders: tuple[Order, ...]
 
 
-def order_loop(moment: Moment) -> OrderLoop | None:
+def order_loop(moment: ClusterModel) -> OrderLoop | None:
     """Return a loop among the starts that the cluster plans; None if there is none."""
     orders: dict[tuple[_Step, _Step], Order] = {
         ((first, "end"), (order.then, "begin")): order
@@ -222,12 +226,12 @@ def order_loop(moment: Moment) -> OrderLoop | None:
         steps.prepare()
     except CycleError as error:
         loop: list[_Step] = error.args[1]
-        resources = dict.fromkeys(resource for resource, _ in loop if resource.kind == Kind.PRIMITIVE)
+        resources = dict.fromkeys(resource for resource, _ in loop if resource.kind == ResourceKind.PRIMITIVE)
         return OrderLoop(tuple(resources), tuple(orders[pair] for pair in pairwise(loop) if pair in orders))
     return None
 
 
-def _steps_of_starts(moment: Moment) -> TopologicalSorter[_Step]:
+def _steps_of_starts(moment: ClusterModel) -> TopologicalSorter[_Step]:
     """Return the order of starts without constraints: members start within their group or clone."""
     steps: TopologicalSorter[_Step] = TopologicalSorter()
     for resource in (inner for outer in moment.resources for inner in outer.walk()):
@@ -236,7 +240,7 @@ def _steps_of_starts(moment: Moment) -> TopologicalSorter[_Step]:
         for member in resource.children:
             steps.add((member, "begin"), (resource, "begin"))
             steps.add((resource, "end"), (member, "end"))
-        if resource.kind == Kind.GROUP and resource.ordered:
+        if resource.kind == ResourceKind.GROUP and resource.ordered:
             for before, after in pairwise(resource.children):
                 steps.add((after, "begin"), (before, "end"))
     return steps

@@ -7,15 +7,15 @@ from collections import Counter
 from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import Effect, effect_of
+from ha_report.placement.assignment.choose_node import compare_capacities
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
-from ha_report.placement.assignment.settle import compare_capacities
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Colocation, Kind, Node, Resource
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Colocation, Node, Resource, ResourceKind
 
 
-def strategy(moment: Moment) -> str:
+def strategy(moment: ClusterModel) -> str:
     """Return how the cluster spreads resources."""
     return (option(moment.options, "placement-strategy") or "default").lower()
 
@@ -25,7 +25,7 @@ def has_capacity(node: Node, need: dict[str, int]) -> bool:
     return all(amount <= node.capacity.get(name, 0) for name, amount in need.items())
 
 
-def ban_small_nodes(moment: Moment, resource: Resource) -> Node | None:
+def ban_small_nodes(moment: ClusterModel, resource: Resource) -> Node | None:
     """Ban a resource from nodes without capacity for it and all that must go with it.
 
     If no node can hold all of them, it only needs capacity for itself; return the node with the most of it.
@@ -53,7 +53,7 @@ def _add_colocated(found: list[Resource], resource: Resource, origin: Resource) 
     if resource in found:
         return
     found.append(resource)
-    if resource.kind == Kind.GROUP and (resource.colocated or _is_instance(resource)):
+    if resource.kind == ResourceKind.GROUP and (resource.colocated or _is_instance(resource)):
         for member in resource.children:
             _add_colocated(found, member, origin)
         return
@@ -62,14 +62,14 @@ def _add_colocated(found: list[Resource], resource: Resource, origin: Resource) 
         if is_tied and _moves(colocation, resource, colocation.primary):
             _add_colocated(found, colocation.primary, origin)
     for colocation in with_this(resource):
-        is_unsure = resource.kind == Kind.CLONE and colocation.dependent.kind != Kind.CLONE
+        is_unsure = resource.kind == ResourceKind.CLONE and colocation.dependent.kind != ResourceKind.CLONE
         is_tied = colocation.dependent is not origin and not is_unsure and colocation.score >= INFINITY
         if is_tied and _moves(colocation, colocation.dependent, resource):
             _add_colocated(found, colocation.dependent, origin)
 
 
 def _is_instance(resource: Resource) -> bool:
-    return resource.parent is not None and resource.parent.kind == Kind.CLONE
+    return resource.parent is not None and resource.parent.kind == ResourceKind.CLONE
 
 
 def _moves(colocation: Colocation, dependent: Resource, primary: Resource) -> bool:
@@ -89,11 +89,11 @@ def _parts(resource: Resource, all_resources: list[Resource]) -> list[Resource]:
     """Return the primitives that count for a resource in the sum, and are not counted by themselves."""
     if not resource.unassigned:
         return []
-    if resource.kind == Kind.PRIMITIVE:
+    if resource.kind == ResourceKind.PRIMITIVE:
         return [resource]
-    if resource.kind == Kind.BUNDLE:
+    if resource.kind == ResourceKind.BUNDLE:
         return [replica.container for replica in resource.replicas[:1]]
-    if resource.kind == Kind.GROUP:
+    if resource.kind == ResourceKind.GROUP:
         members = resource.children if resource.colocated or _is_instance(resource) else resource.children[:1]
         return [member for member in members if member not in all_resources]
     if any(instance in all_resources or set(instance.children) & set(all_resources) for instance in resource.children):

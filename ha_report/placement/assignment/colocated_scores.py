@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, added
-from ha_report.placement.model import Colocation, Kind, Node, Places, Resource, any_open, copied
+from ha_report.placement.model import Colocation, Node, Places, Resource, ResourceKind, any_open, copied
 
 _SET_ASIDE = -100 * INFINITY  # a node that would lose its positive score; it keeps a score of 1
 
@@ -43,7 +43,7 @@ def has_influence(colocation: Colocation, primary: Resource | None = None) -> bo
 def add_dependent_scores(colocation: Colocation, primary: Resource) -> None:
     """Add to the primary resource's scores what its nodes are worth to the dependent one."""
     if has_influence(colocation):
-        selection = Selection(only_active=True, only_positive=primary.kind == Kind.CLONE)
+        selection = Selection(only_active=True, only_positive=primary.kind == ResourceKind.CLONE)
         factor = colocation.score / INFINITY
         primary.places = add_scores(colocation.dependent, primary, primary.places, colocation, factor, selection)
 
@@ -57,11 +57,11 @@ def add_scores(
     selection: Selection,
 ) -> Places:
     """Return places with the scores of `source`, and of all that is colocated with it, times a factor."""
-    if source.sharing_scores or (source.kind == Kind.GROUP and not source.children):
+    if source.sharing_scores or (source.kind == ResourceKind.GROUP and not source.children):
         return places if places is not None else {}
     source.sharing_scores = True
     try:
-        if source.kind == Kind.GROUP:
+        if source.kind == ResourceKind.GROUP:
             member = source.children[-1 if places is None else 0]
             return add_scores(member, target, places, colocation, factor, selection)
         return _add_scores(source, target, places, colocation, factor, selection)
@@ -138,7 +138,7 @@ def _best_scores(colocation: Colocation, source: Resource) -> dict[str | None, i
     """Return the best score of the nodes that count as one place, by the value of their attribute."""
     places = source.places
     group = source.parent
-    is_later_member = group is not None and group.kind == Kind.GROUP and group.children[0] is not source
+    is_later_member = group is not None and group.kind == ResourceKind.GROUP and group.children[0] is not source
     if source is colocation.dependent and colocation.explicit and is_later_member and group is not None:
         places = copied(places)
         for location in group.locations:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.placement.cib.colocations import order_by_dependent, order_by_primary
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Colocation, Kind, Resource
+from ha_report.placement.model import Colocation, Resource, ResourceKind
 
 
 def with_this(resource: Resource) -> list[Colocation]:
@@ -28,16 +28,16 @@ def _sorted(found: Iterable[Colocation], key: Callable[[Colocation], tuple[int, 
 def _inherited(holder: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:
     """Yield the colocations of `holder`, and of what holds that, in which `resource` is the primary or the dependent one."""
     own = holder.with_this if is_primary else holder.this_with
-    if holder.kind == Kind.PRIMITIVE and holder is not resource:
+    if holder.kind == ResourceKind.PRIMITIVE and holder is not resource:
         yield from (colocation for colocation in own if colocation.explicit)
     elif _counts(holder, resource, is_primary=is_primary):
         yield from own
         if holder.parent is not None:
             yield from _inherited(holder.parent, resource, is_primary=is_primary)
-        for member in holder.children if holder.kind == Kind.GROUP and holder.colocated else ():
+        for member in holder.children if holder.kind == ResourceKind.GROUP and holder.colocated else ():
             if member is not resource:
                 yield from _inherited(member, resource, is_primary=is_primary)
-    elif holder.kind == Kind.GROUP and holder.children and not is_primary:
+    elif holder.kind == ResourceKind.GROUP and holder.children and not is_primary:
         before = holder.children[: holder.children.index(resource)]
         if any(not member.managed for member in before):
             yield from (colocation for colocation in own if colocation.score >= INFINITY)
@@ -45,9 +45,9 @@ def _inherited(holder: Resource, resource: Resource, *, is_primary: bool) -> Ite
 
 def _counts(holder: Resource, resource: Resource, *, is_primary: bool) -> bool:
     """Return whether all colocations of `holder` count: a group's last member has to be there, and its first one leads."""
-    if holder.kind == Kind.GROUP:
+    if holder.kind == ResourceKind.GROUP:
         return bool(holder.children) and resource in (holder, holder.children[-1 if is_primary else 0])
-    return holder.kind in (Kind.PRIMITIVE, Kind.CLONE) or _counts_for_bundle(holder, resource)
+    return holder.kind in (ResourceKind.PRIMITIVE, ResourceKind.CLONE) or _counts_for_bundle(holder, resource)
 
 
 def _counts_for_bundle(bundle: Resource, resource: Resource) -> bool:

@@ -7,12 +7,12 @@ from collections.abc import Callable
 from functools import cache, cmp_to_key, partial
 from typing import Protocol
 
+from ha_report.placement.assignment.choose_node import release
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
-from ha_report.placement.assignment.settle import release
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Node, Place, Places, Resource, copied
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, NodeScore, Places, Resource, copied
 
 
 class Assign(Protocol):
@@ -75,7 +75,7 @@ def _allowed_current_node(instance: Resource) -> tuple[Node | None, bool]:
 
 def _colocated_score(instance: Resource, node: Node) -> int:
     """Return how much the node of an instance suits what is colocated with it."""
-    places = {node.id: Place(node, node.score)}
+    places = {node.id: NodeScore(node, node.score)}
     for colocation in this_with(instance):
         places = add_scores(colocation.primary, instance, places, colocation, colocation.score / INFINITY, Selection())
     for colocation in with_this(instance):
@@ -85,7 +85,7 @@ def _colocated_score(instance: Resource, node: Node) -> int:
     return places[node.id].score
 
 
-def assign_instances(moment: Moment, assign: Assign, holder: Resource, instances: list[Resource]) -> None:
+def assign_instances(moment: ClusterModel, assign: Assign, holder: Resource, instances: list[Resource]) -> None:
     """Assign instances up to the maximum, first those that can stay where they run."""
     available = 0
     for place in holder.places.values():

@@ -5,15 +5,15 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_promotable.c.
 
 from functools import cmp_to_key
 
-from ha_report.incident.model import base_name
+from ha_report.incident.model.core import base_name
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.values import INFINITY, added, score_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Node, Place, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, NodeScore, Resource, Role
 
 
 def add_promotion_scores(clone: Resource) -> None:
@@ -65,7 +65,7 @@ def _applies(resource: Resource, node: Node) -> bool:
     return is_new or node.id in resource.probed_on or node in resource.active_on
 
 
-def set_roles(moment: Moment, clone: Resource) -> None:
+def set_roles(moment: ClusterModel, clone: Resource) -> None:
     """Promote the instances with the highest priority, up to the maximum."""
     for place in clone.places.values():
         place.count = 0
@@ -98,7 +98,7 @@ def _set_priority(clone: Resource, instance: Resource) -> None:
     instance.promotion_priority = INFINITY if wanted == Role.PROMOTED else instance.priority
 
 
-def _sort(moment: Moment, clone: Resource) -> None:
+def _sort(moment: ClusterModel, clone: Resource) -> None:
     """Sort the instances by promotion priority, with the wishes of what goes with the promoted one."""
     clone.promotion_sorted = clone.sharing_scores = True
     for instance in clone.children:
@@ -138,7 +138,7 @@ def _compare(first: Resource, second: Resource) -> int:
     )
 
 
-def _set_role(moment: Moment, clone: Resource, instance: Resource, promoted: int) -> bool:
+def _set_role(moment: ClusterModel, clone: Resource, instance: Resource, promoted: int) -> bool:
     """Set the role that an instance will have; return whether it is promoted."""
     place = None
     if instance.promotion_priority >= 0 and (promoted < clone.promoted_max or not clone.managed):
@@ -154,7 +154,7 @@ def _set_role(moment: Moment, clone: Resource, instance: Resource, promoted: int
     return True
 
 
-def _place_of_promotion(clone: Resource, instance: Resource) -> Place | None:
+def _place_of_promotion(clone: Resource, instance: Resource) -> NodeScore | None:
     if any(_place_of_promotion(clone, inner) is None for inner in instance.children):
         return None
     node = instance.only_node()

@@ -4,13 +4,13 @@ Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 """
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings
 from ha_report.placement.cib.values import INFINITY, count_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Place, Probes, Replica, Resource
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import NodeScore, Probes, Replica, Resource
 
 _CONTAINERS = ("docker", "podman", "rkt")
 _ADDRESS = when_used(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
@@ -18,7 +18,7 @@ _LAST_HOST = 253  # of a network whose addresses end in 1 to 254
 _NOT_IN_AN_ID = when_used(r"[^\w.-]")
 
 
-def read_bundle(moment: Moment, element: Element) -> Resource:
+def read_bundle(moment: ClusterModel, element: Element) -> Resource:
     """Read a bundle and all in it."""
     bundle = read_settings(moment, element, None)
     container = child(element, *_CONTAINERS)
@@ -55,7 +55,7 @@ def _clone(bundle: Resource, inner: Element, promoted: int) -> Implied:
     return Implied("clone", {"id": name}, inner.line, [implied_settings("meta_attributes", meta, inner.line), inner])
 
 
-def _add_replicas(moment: Moment, bundle: Resource, agent: str, network: Element | None) -> None:
+def _add_replicas(moment: ClusterModel, bundle: Resource, agent: str, network: Element | None) -> None:
     address = network.attrib.get("ip-range-start") if network is not None else None
     for number in range(bundle.instance_max):
         inner = bundle.child.children[number] if bundle.child is not None else None
@@ -73,7 +73,7 @@ def _add_replicas(moment: Moment, bundle: Resource, agent: str, network: Element
 
 
 def _implied(
-    moment: Moment, bundle: Resource, name: str, provider: str, agent: str, meta: dict[str, str] | None = None
+    moment: ClusterModel, bundle: Resource, name: str, provider: str, agent: str, meta: dict[str, str] | None = None
 ) -> Resource:
     """Add a primitive that belongs to a replica."""
     attributes = {"id": _NOT_IN_AN_ID.sub(".", name), "class": "ocf", "provider": provider, "type": agent}
@@ -94,7 +94,7 @@ def _next_address(address: str) -> str | None:
     return f"{found[1]}.{third}.{last}"
 
 
-def _connect(moment: Moment, bundle: Resource, replica: Replica, inner: Resource) -> None:
+def _connect(moment: ClusterModel, bundle: Resource, replica: Replica, inner: Resource) -> None:
     """Make the inside of a container a node on which only its own instance runs."""
     name = f"{bundle.id}-{replica.number}"
     if moment.resource(name) is not None:
@@ -104,11 +104,11 @@ def _connect(moment: Moment, bundle: Resource, replica: Replica, inner: Resource
     for resource in moment.resources:
         for part in resource.walk():
             if node.id in part.places:
-                part.places[node.id] = Place(node, -INFINITY, Probes.NEVER)
+                part.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     replica.node = node
-    inner.places = {node.id: Place(node, 500, Probes.EXCLUSIVE)}
+    inner.places = {node.id: NodeScore(node, 500, Probes.EXCLUSIVE)}
     if inner.parent is not None:
-        inner.parent.places[node.id] = Place(node, -INFINITY, Probes.NEVER)
+        inner.parent.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     meta = {"internal_rsc": "true", "container": replica.container.id}
     connection = _implied(moment, bundle, name, "pacemaker", "remote", meta)
     for place in connection.places.values():

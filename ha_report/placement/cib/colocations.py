@@ -6,12 +6,12 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, pcmk_sched_group.c an
 from bisect import bisect_left
 from itertools import pairwise
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.constraints import constrained, implied_set, members, resource_sets, resources_in
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Colocation, Kind, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Colocation, Resource, ResourceKind, Role
 
 _NODE = "#uname"
 
@@ -27,7 +27,7 @@ def order_by_dependent(colocation: Colocation) -> tuple[int, int, int, str]:
 
 
 def _importance(resource: Resource) -> tuple[int, int, int, str]:
-    is_promotable = resource.kind == Kind.CLONE and resource.promotable
+    is_promotable = resource.kind == ResourceKind.CLONE and resource.promotable
     return -resource.priority, -resource.kind, -is_promotable, resource.id
 
 
@@ -69,7 +69,7 @@ def _join(
     )
 
 
-def read_colocation(moment: Moment, element: Element) -> None:
+def read_colocation(moment: ClusterModel, element: Element) -> None:
     """Read a colocation constraint, with two resources or with sets of them."""
     score = score_of(element.attrib.get("score"))
     sets = resource_sets(moment, element) or _sets_of_tags(moment, element)
@@ -83,7 +83,7 @@ def read_colocation(moment: Moment, element: Element) -> None:
         _join(element, score, dependent, primary, (element.attrib.get("rsc-role"), element.attrib.get("with-rsc-role")))
 
 
-def _sets_of_tags(moment: Moment, element: Element) -> list[Element]:
+def _sets_of_tags(moment: ClusterModel, element: Element) -> list[Element]:
     """Return sets for a constraint in which a tag stands for several resources; none for another one."""
     names = [element.attrib.get("rsc"), element.attrib.get("with-rsc")]
     if None in names or sum(constrained(moment, name) is None for name in names) != 1:
@@ -101,7 +101,7 @@ def _is_sequential(resource_set: Element) -> bool:
     return boolean(resource_set.attrib.get("sequential")) is not False
 
 
-def _join_members(moment: Moment, element: Element, resource_set: Element, score: int) -> None:
+def _join_members(moment: ClusterModel, element: Element, resource_set: Element, score: int) -> None:
     """Join each member of a set with the one before it."""
     score = score_of(resource_set.attrib["score"]) if "score" in resource_set.attrib else score
     role = resource_set.attrib.get("role")
@@ -119,7 +119,7 @@ def _join_members(moment: Moment, element: Element, resource_set: Element, score
             _join(element, score, resource, other, (role, role))
 
 
-def _join_sets(moment: Moment, element: Element, first: Element, second: Element, score: int) -> None:
+def _join_sets(moment: ClusterModel, element: Element, first: Element, second: Element, score: int) -> None:
     """Join a set with the next one: a sequential set by its first or last member, another one by each."""
     roles = first.attrib.get("role"), second.attrib.get("role")
     dependents, primaries = resources_in(moment, first), resources_in(moment, second)
@@ -142,23 +142,23 @@ def implied(
     )
 
 
-def add_implied_colocations(moment: Moment, resource: Resource) -> None:
+def add_implied_colocations(moment: ClusterModel, resource: Resource) -> None:
     """Join the members of groups, what runs inside a container with it, and the parts of a bundle's replica."""
-    if resource.kind == Kind.PRIMITIVE:
+    if resource.kind == ResourceKind.PRIMITIVE:
         _join_with_launcher(resource)
         return
-    if resource.kind == Kind.BUNDLE:
+    if resource.kind == ResourceKind.BUNDLE:
         _join_replicas(moment, resource)
         return
     previous: Resource | None = None
     for inner in resource.children:
         add_implied_colocations(moment, inner)
-        if previous is not None and resource.kind == Kind.GROUP and resource.colocated:
+        if previous is not None and resource.kind == ResourceKind.GROUP and resource.colocated:
             add_colocation(implied("#group-members", inner, previous, influence=inner.critical))
         previous = inner
 
 
-def _join_replicas(moment: Moment, bundle: Resource) -> None:
+def _join_replicas(moment: ClusterModel, bundle: Resource) -> None:
     for replica in bundle.replicas:
         add_implied_colocations(moment, replica.container)
         if replica.address is not None:

@@ -6,26 +6,26 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_location.c, pcmk_sched_tickets.c an
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, children
 from ha_report.placement.cib.nodes import fence
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.resources import parameters_on, role_of
 from ha_report.placement.cib.rules import Circumstances, expanded, is_met
 from ha_report.placement.cib.values import INFINITY, is_true, score_of
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Location, Probes, Resource, Role, TicketConstraint
 
 _PROBES = {"never": Probes.NEVER, "exclusive": Probes.EXCLUSIVE}
 
 
-def constrained(moment: Moment, name: str | None) -> Resource | None:
+def constrained(moment: ClusterModel, name: str | None) -> Resource | None:
     """Return the resource that a constraint names: for an instance known by its history, the clone."""
     found = moment.resource(name)
     return found.top if found is not None and found.id != name else found
 
 
-def members(moment: Moment, name: str | None) -> list[str]:
+def members(moment: ClusterModel, name: str | None) -> list[str]:
     """Return the resources that a name in a constraint stands for: itself, or those of a tag or template."""
     if name is None or constrained(moment, name) is not None:
         return [name] if name is not None else []
@@ -39,7 +39,7 @@ def implied_set(attributes: Mapping[str, str], names: Iterable[str], line: int) 
     )
 
 
-def _with_tags(moment: Moment, resource_set: Element) -> Element:
+def _with_tags(moment: ClusterModel, resource_set: Element) -> Element:
     """Return a resource set with the resources of its tags."""
     named = (entry.attrib.get("id") for entry in children(resource_set, "resource_ref"))
     return implied_set(
@@ -47,19 +47,19 @@ def _with_tags(moment: Moment, resource_set: Element) -> Element:
     )
 
 
-def resources_in(moment: Moment, resource_set: Element) -> list[Resource]:
+def resources_in(moment: ClusterModel, resource_set: Element) -> list[Resource]:
     """Return the resources of a set that exist."""
     found = (constrained(moment, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref"))
     return [resource for resource in found if resource is not None]
 
 
-def resource_sets(moment: Moment, element: Element) -> list[Element]:
+def resource_sets(moment: ClusterModel, element: Element) -> list[Element]:
     """Return the resource sets of a constraint."""
     found = (moment.document.resolved(entry) for entry in children(element, "resource_set"))
     return [_with_tags(moment, resource_set) for resource_set in found if resource_set is not None]
 
 
-def read_location(moment: Moment, element: Element) -> None:
+def read_location(moment: ClusterModel, element: Element) -> None:
     """Read a location constraint."""
     sets = resource_sets(moment, element)
     for resource_set in sets:
@@ -75,7 +75,7 @@ def read_location(moment: Moment, element: Element) -> None:
         _locate_matching(moment, element, pattern)
 
 
-def _locate_matching(moment: Moment, element: Element, pattern: str) -> None:
+def _locate_matching(moment: ClusterModel, element: Element, pattern: str) -> None:
     is_inverted = pattern.startswith("!")
     try:
         compiled = re.compile(pattern.removeprefix("!"))
@@ -89,7 +89,7 @@ def _locate_matching(moment: Moment, element: Element, pattern: str) -> None:
 
 
 def _locate(
-    moment: Moment,
+    moment: ClusterModel,
     element: Element,
     resource: Resource | None,
     role: str | None = None,
@@ -111,7 +111,7 @@ def _locate(
 
 
 def _locate_by_rule(
-    moment: Moment, element: Element, rule_entry: Element, resource: Resource, groups: Sequence[str]
+    moment: ClusterModel, element: Element, rule_entry: Element, resource: Resource, groups: Sequence[str]
 ) -> None:
     rule = moment.document.resolved(rule_entry)
     if rule is None:
@@ -129,7 +129,7 @@ def _locate_by_rule(
 
 
 def _add_location(
-    moment: Moment,
+    moment: ClusterModel,
     element: Element,
     source: Element,
     resource: Resource,
@@ -150,7 +150,7 @@ def _add_location(
     )
 
 
-def add_location(moment: Moment, location: Location) -> None:
+def add_location(moment: ClusterModel, location: Location) -> None:
     """Add the scores of a constraint, or of what acts like one."""
     if location.probes == Probes.EXCLUSIVE:
         location.resource.exclusive_probes = True
@@ -158,7 +158,7 @@ def add_location(moment: Moment, location: Location) -> None:
     location.resource.locations.insert(0, location)
 
 
-def read_ticket(moment: Moment, element: Element) -> None:
+def read_ticket(moment: ClusterModel, element: Element) -> None:
     """Read which resources need a ticket, and keep them from running if this site does not have it."""
     ticket = element.attrib.get("ticket")
     if ticket is None:
@@ -181,7 +181,7 @@ def read_ticket(moment: Moment, element: Element) -> None:
             _apply_ticket(moment, resource, constraint)
 
 
-def _loss_policy(moment: Moment, text: str | None, role: Role) -> str:
+def _loss_policy(moment: ClusterModel, text: str | None, role: Role) -> str:
     policy = (text or "").lower()
     if policy == "fence" and not is_on(moment.options, "fencing-enabled"):
         return "stop"
@@ -190,13 +190,13 @@ def _loss_policy(moment: Moment, text: str | None, role: Role) -> str:
     return "demote" if role == Role.PROMOTED else "stop"
 
 
-def has_ticket(moment: Moment, name: str) -> bool:
+def has_ticket(moment: ClusterModel, name: str) -> bool:
     """Return whether this site has a ticket and may use it."""
     ticket = moment.tickets.get(name, {})
     return is_true(ticket.get("granted")) and not is_true(ticket.get("standby"))
 
 
-def _apply_ticket(moment: Moment, resource: Resource, constraint: TicketConstraint) -> None:
+def _apply_ticket(moment: ClusterModel, resource: Resource, constraint: TicketConstraint) -> None:
     if has_ticket(moment, constraint.ticket):
         return
     if resource.children:
@@ -210,7 +210,7 @@ def _apply_ticket(moment: Moment, resource: Resource, constraint: TicketConstrai
         moment.set_place_of_all(resource, -INFINITY)
 
 
-def _lose_ticket(moment: Moment, resource: Resource, constraint: TicketConstraint) -> None:
+def _lose_ticket(moment: ClusterModel, resource: Resource, constraint: TicketConstraint) -> None:
     policy, is_affected = constraint.loss_policy, constraint.role in (Role.UNKNOWN, resource.role)
     if policy == "stop" or (policy == "demote" and constraint.role != Role.PROMOTED):
         moment.set_place_of_all(resource, -INFINITY)
@@ -222,7 +222,7 @@ def _lose_ticket(moment: Moment, resource: Resource, constraint: TicketConstrain
         resource.managed, resource.blocked = False, True
 
 
-def read_tags(moment: Moment) -> None:
+def read_tags(moment: ClusterModel) -> None:
     """Read the tags: names that stand for several resources."""
     for tag in children(moment.document.section("configuration", "tags"), "tag"):
         moment.tags[tag.attrib["id"]] = [reference.attrib["id"] for reference in children(tag, "obj_ref")]

@@ -8,13 +8,13 @@ import hashlib
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import milliseconds
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
 _LEFT_OUT = ("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip")
@@ -22,7 +22,7 @@ _MASKED = when_used(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took 
 _DEFAULT_TIMEOUT_MS = 20_000
 
 
-def has_changed_since(moment: Moment, resource: Resource, node: Node, entry: Element) -> bool:
+def has_changed_since(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
     """Return whether an operation would get other parameters now than it had."""
     parameters = _parameters(moment, resource, node, entry)
     if any(_MASKED.fullmatch(value) for value in parameters.values()):
@@ -46,7 +46,7 @@ def _has_changed_openly(parameters: Mapping[str, str], entry: Element) -> bool:
     return known not in (_sum(rest), _sum(without_timeout))
 
 
-def _parameters(moment: Moment, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
+def _parameters(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
     task, interval_ms = entry.attrib["operation"], interval_of(entry)
     circumstances = Circumstances(moment.now, node_attributes=node.attributes)
     found = parameters_on(moment, resource, node)
@@ -60,7 +60,7 @@ def _parameters(moment: Moment, resource: Resource, node: Node, entry: Element) 
     return found
 
 
-def _timeout_ms(moment: Moment, operation: Element | None, circumstances: Circumstances) -> int:
+def _timeout_ms(moment: ClusterModel, operation: Element | None, circumstances: Circumstances) -> int:
     meta = dict(operation.attrib) if operation is not None else {}
     add_settings(meta, operation, "meta_attributes", moment.document, circumstances)
     defaults = moment.document.section("configuration", "op_defaults")

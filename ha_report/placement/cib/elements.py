@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from copy import copy
 from dataclasses import dataclass, field
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.rules import Circumstances, is_met
-from ha_report.placement.cib.values import Setting, score_of
+from ha_report.placement.cib.values import CibValue, score_of
 
 
 @dataclass(slots=True)
@@ -29,7 +29,7 @@ _NAMED = frozenset(
 )
 
 
-class Document:
+class IndexedCib:
     """A CIB whose elements are found by their id."""
 
     def __init__(self, root: Element) -> None:
@@ -43,7 +43,7 @@ class Document:
                 self._by_id.setdefault((element.tag, element.attrib["id"]), element)
             waiting += element.children if element.tag != "lrm" else ()  # nothing refers to the history
 
-    def with_root(self, root: Element) -> Document:
+    def with_root(self, root: Element) -> IndexedCib:
         """Return a changed copy of the CIB, whose references still lead to the elements of this one."""
         document = copy(self)
         document.root = root
@@ -84,7 +84,7 @@ def add_settings(
     values: dict[str, str],
     holder: Element | None,
     tag: str,
-    document: Document,
+    document: IndexedCib,
     circumstances: Circumstances,
     first: str | None = None,
 ) -> None:
@@ -103,7 +103,7 @@ def add_settings(
             _add_pairs(values, child(block, "attributes") or block, document)
 
 
-def _add_pairs(values: dict[str, str], holder: Element, document: Document) -> None:
+def _add_pairs(values: dict[str, str], holder: Element, document: IndexedCib) -> None:
     for entry in children(holder, "nvpair"):
         pair = document.resolved(entry)
         name, value = (pair.attrib.get("name"), pair.attrib.get("value")) if pair is not None else (None, None)
@@ -112,4 +112,4 @@ def _add_pairs(values: dict[str, str], holder: Element, document: Document) -> N
         if value.lower() == "#default":
             values.pop(name, None)
         elif name not in values:
-            values[name] = Setting(value, pair.line)
+            values[name] = CibValue(value, pair.line)

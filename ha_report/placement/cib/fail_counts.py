@@ -6,18 +6,18 @@ Source: Pacemaker's lib/pengine/failcounts.c.  Since Pacemaker 1.1.17, each oper
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
-from ha_report.incident.model import base_name
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.model.core import base_name
 from ha_report.placement.cib.operations import histories_of, interval_of
 from ha_report.placement.cib.values import added, line_of, milliseconds, score_of, whole_number
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
 _TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(\d+):")
 _ATTRIBUTE = when_used(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
 
 
-class FailCount(NamedTuple):
+class EffectiveFailCount(NamedTuple):
     """How often a resource failed on a node, without failures that have expired."""
 
     failures: int
@@ -26,8 +26,8 @@ class FailCount(NamedTuple):
 
 
 def fail_count(
-    moment: Moment, resource: Resource, node: Node, *, effective: bool = True, launched: bool = False
-) -> FailCount:
+    moment: ClusterModel, resource: Resource, node: Node, *, effective: bool = True, launched: bool = False
+) -> EffectiveFailCount:
     """Return the fail count of a resource on a node; with `launched` also of what runs inside it."""
     count, last, line = _recorded(resource, node)
     if count > 0 and resource.failure_timeout_ms and blocks_on_failure(moment, resource, node):
@@ -39,10 +39,10 @@ def fail_count(
         for inner in resource.launched:
             found = fail_count(moment, inner, node, effective=effective, launched=True)
             count, last, line = count + found.failures, max(last, found.last_failure), line or found.line
-    return FailCount(count, last, line if count else None)
+    return EffectiveFailCount(count, last, line if count else None)
 
 
-def _recorded(resource: Resource, node: Node) -> FailCount:
+def _recorded(resource: Resource, node: Node) -> EffectiveFailCount:
     count, last, line = 0, 0, None
     name = resource.history_id or resource.id
     if not resource.unique:
@@ -55,10 +55,10 @@ def _recorded(resource: Resource, node: Node) -> FailCount:
             count, line = added(count, score_of(value)), line_of(value) or line
         else:
             last = max(last, whole_number(value) or 0)
-    return FailCount(count, last, line)
+    return EffectiveFailCount(count, last, line)
 
 
-def blocks_on_failure(moment: Moment, resource: Resource, node: Node) -> bool:
+def blocks_on_failure(moment: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return whether an operation failed on the node for which the configuration has on-fail=block."""
     blocking = (each for each in resource.operations if (each.attrib.get("on-fail") or "").lower() == "block")
     name = base_name(resource.id)

@@ -5,8 +5,8 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, pr
 
 from functools import cmp_to_key
 
-from ha_report.incident.cib_tree import Element
-from ha_report.incident.model import base_name
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.model.core import base_name
 from ha_report.placement.cib.activity import add_active
 from ha_report.placement.cib.elements import Implied, child, children
 from ha_report.placement.cib.nodes import (
@@ -24,11 +24,11 @@ from ha_report.placement.cib.options import duration_ms, is_on
 from ha_report.placement.cib.resources import add_instance, read_resource, target_role
 from ha_report.placement.cib.results import apply_result
 from ha_report.placement.cib.values import INFINITY, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Kind, Node, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Ban, Node, Resource, ResourceKind, Role
 
 
-def read_status(moment: Moment) -> None:
+def read_status(moment: ClusterModel) -> None:
     """Read tickets, the states of nodes, and the history of each node."""
     status = moment.document.section("status")
     for ticket in children(child(status, "tickets"), "ticket_state"):
@@ -48,7 +48,7 @@ def read_status(moment: Moment) -> None:
     _set_remote_nodes_online(moment)
 
 
-def _set_remote_nodes_online(moment: Moment) -> None:
+def _set_remote_nodes_online(moment: ClusterModel) -> None:
     for node in moment.nodes:
         if node.is_remote:
             if node.shutdown and node.connection is not None:
@@ -61,7 +61,7 @@ def _histories(state: Element) -> list[Element]:
     return list(children(child(child(state, "lrm"), "lrm_resources"), "lrm_resource"))
 
 
-def _read_node_history(moment: Moment, state: Element, *, everything: bool = False) -> bool:
+def _read_node_history(moment: ClusterModel, state: Element, *, everything: bool = False) -> bool:
     """Read a node's history once it counts; return whether it was read now."""
     node = node_of_state(moment, state)
     if node is None or node.history_read or not (everything or _counts(moment, node)):
@@ -76,7 +76,7 @@ def _read_node_history(moment: Moment, state: Element, *, everything: bool = Fal
     return True
 
 
-def _counts(moment: Moment, node: Node) -> bool:
+def _counts(moment: ClusterModel, node: Node) -> bool:
     connection = node.connection
     locks = is_on(moment.options, "shutdown-lock")
     if connection is not None and node.launcher is not None:
@@ -86,7 +86,7 @@ def _counts(moment: Moment, node: Node) -> bool:
     return locks or is_on(moment.options, "fencing-enabled") or node.online
 
 
-def _read_remote_attributes(moment: Moment, node: Node, state: Element) -> None:
+def _read_remote_attributes(moment: ClusterModel, node: Node, state: Element) -> None:
     if not node.needs_reset:
         node.unclean, node.seen = False, True
     add_transient_attributes(moment, node, state)
@@ -96,7 +96,7 @@ def _read_remote_attributes(moment: Moment, node: Node, state: Element) -> None:
         node.maintenance = True
 
 
-def _read_resource_history(moment: Moment, node: Node, entry: Element) -> None:
+def _read_resource_history(moment: ClusterModel, node: Node, entry: Element) -> None:
     name = entry.attrib.get("id")
     operations = list(children(entry, "lrm_rsc_op"))
     locks = is_on(moment.options, "shutdown-lock")
@@ -121,7 +121,7 @@ def _read_resource_history(moment: Moment, node: Node, entry: Element) -> None:
     resource.role = max(resource.role, before)
 
 
-def _read_lock(moment: Moment, resource: Resource, node: Node, entry: Element) -> None:
+def _read_lock(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
     """Read whether a resource waits for the node that was shut down with it (shutdown-lock)."""
     since = whole_number(entry.attrib.get("shutdown-lock"))
     limit_s = duration_ms(moment.options, "shutdown-lock-limit") // 1000
@@ -129,16 +129,16 @@ def _read_lock(moment: Moment, resource: Resource, node: Node, entry: Element) -
         resource.lock_node = node
 
 
-def _find(moment: Moment, node: Node, name: str) -> Resource | None:
+def _find(moment: ClusterModel, node: Node, name: str) -> Resource | None:
     """Return the resource to which a history belongs; of interchangeable instances, the one on the node."""
     resource = moment.resource(name)
     if resource is None:
         first = moment.resource(f"{base_name(name)}:0")
         resource = first if first is not None and not first.unique else None
-    if resource is None or resource.kind != Kind.PRIMITIVE:
+    if resource is None or resource.kind != ResourceKind.PRIMITIVE:
         return None
     clone = resource.top
-    if clone.kind == Kind.CLONE and not clone.unique:
+    if clone.kind == ResourceKind.CLONE and not clone.unique:
         if clone.parent is not None:  # in a bundle
             return next((replica.child for replica in clone.parent.replicas if replica.node is node), None)
         resource = _instance(moment, node, clone, base_name(name))
@@ -153,7 +153,7 @@ def _named(holder: Resource, name: str) -> Resource | None:
     return next((inner for inner in holder.walk() if inner.element.attrib.get("id") == name or inner.id == name), None)
 
 
-def _instance(moment: Moment, node: Node, clone: Resource, name: str) -> Resource | None:
+def _instance(moment: ClusterModel, node: Node, clone: Resource, name: str) -> Resource | None:
     """Return the instance that is on the node, else a free one, else a new one."""
     found: Resource | None = None
     free: Resource | None = None
@@ -179,7 +179,7 @@ def _instance(moment: Moment, node: Node, clone: Resource, name: str) -> Resourc
     return found
 
 
-def _removed(moment: Moment, entry: Element, name: str) -> Resource:
+def _removed(moment: ClusterModel, entry: Element, name: str) -> Resource:
     """Return a resource that runs, or ran, and is no longer configured."""
     element = Implied("primitive", {**entry.attrib, "id": name}, entry.line)
     resource = read_resource(moment, element)
@@ -197,7 +197,7 @@ def _removed(moment: Moment, entry: Element, name: str) -> Resource:
     return resource
 
 
-def _join_removed_with_launchers(moment: Moment, state: Element) -> None:
+def _join_removed_with_launchers(moment: ClusterModel, state: Element) -> None:
     for entry in _histories(state):
         launcher = moment.resource(entry.attrib.get("container"))
         resource = moment.resource(entry.attrib.get("id"))
@@ -205,7 +205,9 @@ def _join_removed_with_launchers(moment: Moment, state: Element) -> None:
             resource.run_inside(launcher)
 
 
-def _set_state(moment: Moment, resource: Resource, node: Node, on_fail: OnFail, last_failure: Element | None) -> None:
+def _set_state(
+    moment: ClusterModel, resource: Resource, node: Node, on_fail: OnFail, last_failure: Element | None
+) -> None:
     """Note that a resource is, or may be, on a node, and what follows from its failures there."""
     is_active = resource.role > Role.STOPPED
     if resource.role != Role.UNKNOWN:
@@ -230,7 +232,7 @@ def _set_state(moment: Moment, resource: Resource, node: Node, on_fail: OnFail, 
         resource.role = Role.STARTED
 
 
-def _fence_for_active(moment: Moment, resource: Resource, node: Node) -> None:
+def _fence_for_active(moment: ClusterModel, resource: Resource, node: Node) -> None:
     """Fence a node that is lost while a resource is thought to run there."""
     if node.is_guest:
         resource.failed = True
@@ -241,7 +243,7 @@ def _fence_for_active(moment: Moment, resource: Resource, node: Node) -> None:
         fence(node, "active-there")
 
 
-def _apply_failure(moment: Moment, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
+def _apply_failure(moment: ClusterModel, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
     is_active = resource.role > Role.STOPPED
     if effect == OnFail.FENCE_NODE:
         fence(node, "failed-there")
@@ -264,7 +266,7 @@ def _apply_failure(moment: Moment, resource: Resource, node: Node, effect: OnFai
         _reset_remote(moment, resource)
 
 
-def _reset_remote(moment: Moment, resource: Resource) -> None:
+def _reset_remote(moment: ClusterModel, resource: Resource) -> None:
     node = moment.node(resource.id)
     if node is not None and not node.is_guest and not node.is_fenced and is_on(moment.options, "fencing-enabled"):
         fence(node, "connection-lost")

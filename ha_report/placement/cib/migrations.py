@@ -3,16 +3,16 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_migrate_to_success and the functions after it).
 """
 
-from ha_report.incident.cib_tree import Element
-from ha_report.incident.model import OcfRc
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.model.core import OcfRc
 from ha_report.placement.cib.activity import add_active
 from ha_report.placement.cib.operations import histories_of, is_newer
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, Role
 
 
-def migrated(moment: Moment, resource: Resource, node: Node, entry: Element) -> None:
+def migrated(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
     """Apply a migrate_to that succeeded: what happened on the target decides."""
     source, target = entry.attrib.get("migrate_source"), entry.attrib.get("migrate_target")
     if source is None or target is None or source.lower() != node.name.lower():
@@ -33,7 +33,14 @@ def migrated(moment: Moment, resource: Resource, node: Node, entry: Element) -> 
 
 
 def _settle(
-    moment: Moment, resource: Resource, source: str, target: str, *, left_source: bool, left_target: bool, status: int
+    moment: ClusterModel,
+    resource: Resource,
+    source: str,
+    target: str,
+    *,
+    left_source: bool,
+    left_target: bool,
+    status: int,
 ) -> None:
     target_node, source_node = moment.node(target), moment.node(source)
     is_online = target_node is not None and target_node.online
@@ -48,7 +55,7 @@ def _settle(
         resource.migration_source, resource.migration_target = source_node, target_node
 
 
-def migration_failed(moment: Moment, resource: Resource, node: Node, entry: Element, task: str) -> None:
+def migration_failed(moment: ClusterModel, resource: Resource, node: Node, entry: Element, task: str) -> None:
     """Apply a migrate_to or migrate_from that failed: the resource may still run on the other node."""
     source, target = entry.attrib.get("migrate_source"), entry.attrib.get("migrate_target")
     here, other = (source, target) if task == "migrate_to" else (target, source)
@@ -70,7 +77,7 @@ def _code(entry: Element, name: str) -> int:
 
 
 def _find(
-    moment: Moment, resource: Resource, node: str, task: str, other: str | None, rc: int | None = None
+    moment: ClusterModel, resource: Resource, node: str, task: str, other: str | None, rc: int | None = None
 ) -> Element | None:
     """Return a node's record of an operation, of a migration only that from or to the other node."""
     names = {"migrate_to": "migrate_target", "migrate_from": "migrate_source"}
@@ -81,7 +88,7 @@ def _find(
     return None
 
 
-def _is_unknown_on(moment: Moment, resource: Resource, node: str) -> bool:
+def _is_unknown_on(moment: ClusterModel, resource: Resource, node: str) -> bool:
     return all(_code(entry, "rc-code") == OcfRc.UNKNOWN for entry in histories_of(moment, node, resource.id))
 
 
@@ -90,7 +97,7 @@ def _newer(first: Element, second: Element) -> bool:
     return is_newer(first, second, same_node=same) > 0
 
 
-def _changed_after(moment: Moment, resource: Resource, node: str, entry: Element) -> bool:
+def _changed_after(moment: ClusterModel, resource: Resource, node: str, entry: Element) -> bool:
     """Return whether the resource was started, stopped or migrated on a node after an operation."""
     tasks = ("start", "stop", "migrate_to", "migrate_from")
     return any(
@@ -100,7 +107,7 @@ def _changed_after(moment: Moment, resource: Resource, node: str, entry: Element
 
 
 def _left_after(
-    moment: Moment, resource: Resource, node: str, departure: Element | None, arrival: Element | None
+    moment: ClusterModel, resource: Resource, node: str, departure: Element | None, arrival: Element | None
 ) -> bool:
     """Return whether the state on a node changed after a migration."""
     entry = arrival if arrival is not None else departure

@@ -5,16 +5,16 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_nodes, determine_online_status)
 
 from bisect import insort
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, boolean, is_true, natural_order, score_of, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Node, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, Resource, ResourceKind, Role
 
 
-def add_node(moment: Moment, name: str, identifier: str, *, is_remote: bool, score: int = 0) -> Node:
+def add_node(moment: ClusterModel, name: str, identifier: str, *, is_remote: bool, score: int = 0) -> Node:
     """Add a node to those of the cluster, which are in the order of their names."""
     node = Node(identifier, name, is_remote, score=score)
     node.attributes["#kind"] = "remote" if is_remote else "cluster"
@@ -22,7 +22,7 @@ def add_node(moment: Moment, name: str, identifier: str, *, is_remote: bool, sco
     return node
 
 
-def read_nodes(moment: Moment) -> None:
+def read_nodes(moment: ClusterModel) -> None:
     """Read the configured nodes: all count as unclean until their state is read, unless startup-fencing is off."""
     for element in children(moment.document.section("configuration", "nodes"), "node"):
         identifier = element.attrib.get("id")
@@ -36,7 +36,7 @@ def read_nodes(moment: Moment) -> None:
         add_attributes(moment, node, element)
 
 
-def add_attributes(moment: Moment, node: Node, holder: Element | None, *, overwrite: bool = False) -> None:
+def add_attributes(moment: ClusterModel, node: Node, holder: Element | None, *, overwrite: bool = False) -> None:
     """Add the attributes and the capacity that an element gives a node."""
     name = option(moment.options, "cluster-name")
     is_dc = node.id == moment.document.root.attrib.get("dc-uuid")
@@ -55,7 +55,7 @@ def add_attributes(moment: Moment, node: Node, holder: Element | None, *, overwr
         node.attributes["#site-name"] = site
 
 
-def read_node_state(moment: Moment, element: Element) -> None:
+def read_node_state(moment: ClusterModel, element: Element) -> None:
     """Read the state of a cluster node; that of a remote node follows from the resource that connects to it."""
     node = node_of_state(moment, element)
     if node is None:
@@ -71,13 +71,13 @@ def read_node_state(moment: Moment, element: Element) -> None:
         fence(node, "no-quorum")
 
 
-def node_of_state(moment: Moment, element: Element) -> Node | None:
+def node_of_state(moment: ClusterModel, element: Element) -> Node | None:
     """Return the node that a node_state is about."""
     identifier, name = element.attrib.get("id"), element.attrib.get("uname")
     return next((node for node in moment.nodes if node.id == identifier), None) or moment.node(name)
 
 
-def add_transient_attributes(moment: Moment, node: Node, element: Element) -> None:
+def add_transient_attributes(moment: ClusterModel, node: Node, element: Element) -> None:
     """Add the attributes that last until the node restarts, and what they mean for it."""
     holder = next(children(element, "transient_attributes"), None)
     add_attributes(moment, node, holder, overwrite=True)
@@ -90,7 +90,7 @@ def shutdown_requested(node: Node) -> bool:
     return node.attributes.get("shutdown", "0") != "0"
 
 
-def _set_online(moment: Moment, node: Node, element: Element) -> None:
+def _set_online(moment: ClusterModel, node: Node, element: Element) -> None:
     node.shutdown = shutdown_requested(node)
     node.expected_up = not node.shutdown and (element.attrib.get("expected") or "").lower() == "member"
     if is_on(moment.options, "fencing-enabled"):
@@ -101,7 +101,7 @@ def _set_online(moment: Moment, node: Node, element: Element) -> None:
         node.score = -INFINITY
 
 
-def _member_since(moment: Moment, element: Element) -> int:
+def _member_since(moment: ClusterModel, element: Element) -> int:
     """Return since when a node is a member; 0 if it is none, -1 if it was never seen."""
     text = element.attrib.get("in_ccm")
     truth = boolean(text)
@@ -117,7 +117,7 @@ def _peer_since(element: Element) -> int:
     return {"offline": 0, "online": 1}.get(text, max(whole_number(text) or 0, 0))
 
 
-def _is_online_without_fencing(moment: Moment, node: Node, element: Element) -> bool:
+def _is_online_without_fencing(moment: ClusterModel, node: Node, element: Element) -> bool:
     if _member_since(moment, element) <= 0:
         return False
     if _peer_since(element) > 0:
@@ -127,7 +127,7 @@ def _is_online_without_fencing(moment: Moment, node: Node, element: Element) -> 
     return False
 
 
-def _is_online_with_fencing(moment: Moment, node: Node, element: Element) -> bool:
+def _is_online_with_fencing(moment: ClusterModel, node: Node, element: Element) -> bool:
     member, peer = _member_since(moment, element), _peer_since(element)
     join, expected = element.attrib.get("join"), element.attrib.get("expected") or "down"
     terminate = node.attributes.get("terminate")
@@ -161,7 +161,7 @@ def _check_expected_member(node: Node, member: int, peer: int, join: str | None)
         fence(node, "unknown-state")
 
 
-def _set_pending(moment: Moment, node: Node, member: int, peer: int) -> None:
+def _set_pending(moment: ClusterModel, node: Node, member: int, peer: int) -> None:
     """Mark a node that is joining; one that takes longer than node-pending-timeout is fenced."""
     timeout_s = duration_ms(moment.options, "node-pending-timeout") // 1000
     if timeout_s and member > 0 and peer <= 0 and moment.now.timestamp() >= member + timeout_s:
@@ -186,7 +186,7 @@ def fence(node: Node, reason: str) -> None:
     node.unclean_reason = node.unclean_reason or reason
 
 
-def can_fence(moment: Moment, node: Node) -> bool:
+def can_fence(moment: ClusterModel, node: Node) -> bool:
     """Return whether the cluster is able to fence a node now."""
     connection = node.connection
     if node.launcher is not None:
@@ -221,10 +221,10 @@ def set_remote_online(node: Node) -> None:
         node.online, node.needs_reset = False, True
 
 
-def connect(moment: Moment, connection: Resource) -> None:
+def connect(moment: ClusterModel, connection: Resource) -> None:
     """Join the resource that connects to a remote node with this node."""
     node = moment.node(connection.id)
-    if not connection.is_connection or connection.kind != Kind.PRIMITIVE or node is None:
+    if not connection.is_connection or connection.kind != ResourceKind.PRIMITIVE or node is None:
         return
     node.connection = connection
     if connection.launcher is None:

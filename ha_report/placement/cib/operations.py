@@ -6,12 +6,12 @@ Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_
 from enum import IntEnum
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import compared, milliseconds, whole_number
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
 _MAGIC = when_used(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
@@ -83,7 +83,7 @@ def interval_of(entry: Element) -> int:
     return whole_number(entry.attrib.get("interval")) or 0
 
 
-def on_fail_of(moment: Moment, resource: Resource, task: str, interval_ms: int) -> OnFail:
+def on_fail_of(moment: ClusterModel, resource: Resource, task: str, interval_ms: int) -> OnFail:
     """Return what the cluster does when an operation of a resource fails."""
     value = _configured_on_fail(moment, resource, task, interval_ms)
     fencing = is_on(moment.options, "fencing-enabled")
@@ -115,7 +115,7 @@ def configured_operation(resource: Resource, task: str, interval_ms: int) -> Ele
     return configured_operation(resource, "migrate", 0) if task in ("migrate_to", "migrate_from") else None
 
 
-def _configured_on_fail(moment: Moment, resource: Resource, task: str, interval_ms: int) -> str | None:
+def _configured_on_fail(moment: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
     element = configured_operation(resource, task, interval_ms)
     circumstances = Circumstances(moment.now, agent=resource.agent, operation=task, interval_ms=interval_ms)
     meta: dict[str, str] = {}
@@ -152,6 +152,6 @@ def _of_promoted_monitor(resource: Resource) -> str | None:
     return next((value for value in reversed(found) if value != "demote"), None)
 
 
-def histories_of(moment: Moment, node: str, resource: str) -> list[Element]:
+def histories_of(moment: ClusterModel, node: str, resource: str) -> list[Element]:
     """Return the operations that a node's history has of a resource."""
     return list(children(moment.histories.get((node, resource)), "lrm_rsc_op"))

@@ -7,14 +7,14 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_ordering.c.
 from collections.abc import Mapping
 from itertools import pairwise
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.constraints import constrained, members, resource_sets, resources_in
 from ha_report.placement.cib.values import boolean, score_of, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Order, Resource
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Order, Resource, ResourceKind
 
 
-def read_order(moment: Moment, element: Element) -> None:
+def read_order(moment: ClusterModel, element: Element) -> None:
     """Read an order constraint, with two resources or with sets of them."""
     sets = resource_sets(moment, element)
     if not sets:
@@ -34,7 +34,7 @@ def _is_mandatory(attributes: Mapping[str, str]) -> bool:
     return kind.lower() == "mandatory"
 
 
-def _read_pair(moment: Moment, element: Element) -> None:
+def _read_pair(moment: ClusterModel, element: Element) -> None:
     first_action = element.attrib.get("first-action") or "start"
     then_action = element.attrib.get("then-action") or first_action
     if not _is_mandatory(element.attrib):
@@ -48,7 +48,7 @@ def _read_pair(moment: Moment, element: Element) -> None:
 
 def _needed(first: Resource, element: Element) -> int:
     """Return how many instances of a clone have to be there; 0 where the constraint does not say."""
-    if first.kind != Kind.CLONE:
+    if first.kind != ResourceKind.CLONE:
         return 0
     least = whole_number(first.meta.get("clone-min"))
     if least is not None:
@@ -57,7 +57,7 @@ def _needed(first: Resource, element: Element) -> int:
 
 
 def _add(
-    moment: Moment,
+    moment: ClusterModel,
     element: Element,
     first: list[Resource],
     first_action: str,
@@ -70,7 +70,7 @@ def _add(
         moment.orders.append(Order(name, first, first_action, then, then_action, needed, is_symmetrical, element.line))
 
 
-def _order_members(moment: Moment, element: Element, resource_set: Element) -> None:
+def _order_members(moment: ClusterModel, element: Element, resource_set: Element) -> None:
     """Order the members of a set one after the other."""
     kinds = {name: value for name, value in element.attrib.items() if name in ("kind", "score")}
     if "kind" in resource_set.attrib:
@@ -82,7 +82,7 @@ def _order_members(moment: Moment, element: Element, resource_set: Element) -> N
         _add(moment, element, [first], action, then, action)
 
 
-def _order_sets(moment: Moment, element: Element, first: Element, then: Element) -> None:
+def _order_sets(moment: ClusterModel, element: Element, first: Element, then: Element) -> None:
     """Order each member of a set after each, or after any, of the set before."""
     actions = first.attrib.get("action") or "start", then.attrib.get("action") or "start"
     before = resources_in(moment, first)

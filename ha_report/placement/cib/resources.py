@@ -3,21 +3,21 @@
 Source: Pacemaker's lib/pengine/complex.c (pe__unpack_resource), clone.c, group.c.
 """
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, add_settings, child, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
-from ha_report.placement.cib.values import INFINITY, Setting, count_of, is_true, milliseconds, score_of, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Node, Place, Probes, Resource, Role, holders
+from ha_report.placement.cib.values import INFINITY, CibValue, count_of, is_true, milliseconds, score_of, whole_number
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, NodeScore, Probes, Resource, ResourceKind, Role, holders
 
 KINDS = {
-    "primitive": Kind.PRIMITIVE,
-    "group": Kind.GROUP,
-    "clone": Kind.CLONE,
-    "master": Kind.CLONE,
-    "master_slave": Kind.CLONE,
-    "bundle": Kind.BUNDLE,
+    "primitive": ResourceKind.PRIMITIVE,
+    "group": ResourceKind.GROUP,
+    "clone": ResourceKind.CLONE,
+    "master": ResourceKind.CLONE,
+    "master_slave": ResourceKind.CLONE,
+    "bundle": ResourceKind.BUNDLE,
 }
 ROLES = {
     "stopped": Role.STOPPED,
@@ -28,7 +28,7 @@ ROLES = {
     "promoted": Role.PROMOTED,
 }
 _UNIQUE_STANDARDS = ("ocf", "stonith", None)  # agents of others cannot tell instances apart
-_TRUE = Setting("true", 0)
+_TRUE = CibValue("true", 0)
 
 
 def role_of(text: str | None) -> Role:
@@ -42,7 +42,9 @@ def is_connection(element: Element) -> bool:
     return tuple(names) == ("ocf", "pacemaker", "remote")
 
 
-def read_resource(moment: Moment, element: Element, parent: Resource | None = None, instance: str = "") -> Resource:
+def read_resource(
+    moment: ClusterModel, element: Element, parent: Resource | None = None, instance: str = ""
+) -> Resource:
     """Read a primitive, group or clone and all in it; `instance` is the number of an instance of a clone."""
     resource = read_settings(moment, element, parent, instance)
     _add_inner(moment, resource, instance)
@@ -50,7 +52,7 @@ def read_resource(moment: Moment, element: Element, parent: Resource | None = No
     return resource
 
 
-def read_settings(moment: Moment, element: Element, parent: Resource | None, instance: str = "") -> Resource:
+def read_settings(moment: ClusterModel, element: Element, parent: Resource | None, instance: str = "") -> Resource:
     """Read what a resource itself sets, without what it holds."""
     name = element.attrib["id"] + (f":{instance}" if instance else "")
     merged = _with_template(moment, element)
@@ -67,7 +69,7 @@ def read_settings(moment: Moment, element: Element, parent: Resource | None, ins
     return resource
 
 
-def _with_template(moment: Moment, element: Element) -> Element:
+def _with_template(moment: ClusterModel, element: Element) -> Element:
     """Return a primitive with what its template sets; where both set something, the primitive counts."""
     reference = element.attrib.get("template")
     templates = children(moment.document.section("configuration", "resources"), "template") if reference else ()
@@ -81,7 +83,7 @@ def _with_template(moment: Moment, element: Element) -> Element:
     return Implied(element.tag, attributes, element.line, [*template.children, *element.children])
 
 
-def _set_meta(moment: Moment, resource: Resource) -> None:
+def _set_meta(moment: ClusterModel, resource: Resource) -> None:
     """Set the meta attributes: its own, those of what holds it, the defaults, and what a clone implies."""
     meta, circumstances = resource.meta, Circumstances(moment.now, agent=resource.agent)
     meta |= {name: value for name, value in resource.element.attrib.items() if name != "description"}
@@ -98,7 +100,7 @@ def _set_meta(moment: Moment, resource: Resource) -> None:
         resource.meta = resource.parent.meta | resource.meta
 
 
-def _set_operations(moment: Moment, resource: Resource) -> None:
+def _set_operations(moment: ClusterModel, resource: Resource) -> None:
     """Keep the operations; those of a template count where the primitive has none of this name and role."""
     seen: set[tuple[str | None, str | None]] = set()
     for holder in reversed(list(children(resource.element, "operations"))):
@@ -112,7 +114,7 @@ def _operation_key(element: Element) -> tuple[str | None, str | None]:
     return element.attrib.get("name"), None if role in ("", "started", "slave", "unpromoted") else role
 
 
-def _set_behaviour(moment: Moment, resource: Resource) -> None:
+def _set_behaviour(moment: ClusterModel, resource: Resource) -> None:
     meta = resource.meta
     managed = meta.get("is-managed", "default")
     resource.managed = managed.lower() == "default" or is_true(managed)
@@ -121,12 +123,12 @@ def _set_behaviour(moment: Moment, resource: Resource) -> None:
     resource.priority = score_of(meta.get("priority"))
     resource.critical = "critical" not in meta or is_true(meta["critical"])
     resource.stickiness = score_of(meta.get("resource-stickiness"))
-    resource.is_connection = resource.kind == Kind.PRIMITIVE and is_connection(resource.element)
+    resource.is_connection = resource.kind == ResourceKind.PRIMITIVE and is_connection(resource.element)
     resource.is_fence_device = resource.standard == "stonith"
     moment.has_fencing = moment.has_fencing or resource.is_fence_device
     resource.multiple_active = (meta.get("multiple-active") or "stop_start").lower()
-    resource.unique = resource.top.kind != Kind.CLONE or _is_unique(resource)
-    resource.promotable = resource.top.kind == Kind.CLONE and is_true(meta.get("promotable"))
+    resource.unique = resource.top.kind != ResourceKind.CLONE or _is_unique(resource)
+    resource.promotable = resource.top.kind == ResourceKind.CLONE and is_true(meta.get("promotable"))
     resource.requires = _requires(moment, resource)
 
 
@@ -135,7 +137,7 @@ def _is_unique(resource: Resource) -> bool:
     return is_true(value) if value is not None else count_of(resource.meta.get("clone-node-max"), 1) > 1
 
 
-def _requires(moment: Moment, resource: Resource) -> str:
+def _requires(moment: ClusterModel, resource: Resource) -> str:
     """Return what must be there before it is started: nothing, quorum, fencing or unfencing."""
     fencing = is_on(moment.options, "fencing-enabled")
     value = (resource.meta.get("requires") or "").lower()
@@ -150,7 +152,7 @@ def _requires(moment: Moment, resource: Resource) -> str:
     return "nothing" if moment.no_quorum_policy == "ignore" else "quorum"
 
 
-def _set_failure_handling(moment: Moment, resource: Resource) -> None:
+def _set_failure_handling(moment: ClusterModel, resource: Resource) -> None:
     threshold = score_of(resource.meta.get("migration-threshold"), INFINITY)
     resource.migration_threshold = INFINITY if threshold < 0 else threshold
     resource.failure_timeout_ms = milliseconds(resource.meta.get("failure-timeout"))
@@ -170,30 +172,30 @@ def target_role(resource: Resource) -> Role:
     return Role.UNKNOWN
 
 
-def _add_inner(moment: Moment, resource: Resource, instance: str) -> None:
+def _add_inner(moment: ClusterModel, resource: Resource, instance: str) -> None:
     """Read what a group or clone holds."""
-    if resource.kind == Kind.GROUP:
+    if resource.kind == ResourceKind.GROUP:
         resource.ordered = is_true(resource.meta.get("ordered", "true"))
         resource.colocated = is_true(resource.meta.get("collocated", "true"))
         for element in children(resource.element, "primitive"):
             resource.children.append(read_resource(moment, element, resource, instance))
-    elif resource.kind == Kind.CLONE:
+    elif resource.kind == ResourceKind.CLONE:
         _add_instances(moment, resource)
-    elif resource.standard not in _UNIQUE_STANDARDS and resource.unique and resource.top.kind == Kind.CLONE:
+    elif resource.standard not in _UNIQUE_STANDARDS and resource.unique and resource.top.kind == ResourceKind.CLONE:
         _make_anonymous(moment, resource.top)
         resource.unique = False
 
 
-def _make_anonymous(moment: Moment, clone: Resource) -> None:
+def _make_anonymous(moment: ClusterModel, clone: Resource) -> None:
     """Take the instances of a clone as interchangeable, as its agent cannot tell them apart."""
     clone.node_max = 1
     clone.instance_max = min(clone.instance_max, len(moment.nodes))
     for part in clone.walk():
         part.unique = False
-        part.meta["globally-unique"] = Setting("false", 0)
+        part.meta["globally-unique"] = CibValue("false", 0)
 
 
-def _add_instances(moment: Moment, clone: Resource) -> None:
+def _add_instances(moment: ClusterModel, clone: Resource) -> None:
     meta = clone.meta
     if clone.promotable:
         clone.promoted_max = count_of(meta.get("promoted-max", meta.get("master-max")), 1)
@@ -201,13 +203,13 @@ def _add_instances(moment: Moment, clone: Resource) -> None:
     clone.node_max = count_of(meta.get("clone-node-max"), 1) if clone.unique else 1
     clone.instance_max = count_of(meta.get("clone-max"), max(1, len(moment.nodes)))
     clone.template = child(clone.element, "primitive", "group")
-    meta.setdefault("resource-stickiness", Setting("1", 0))
-    meta["globally-unique"] = Setting("true" if clone.unique else "false", 0)
+    meta.setdefault("resource-stickiness", CibValue("1", 0))
+    meta["globally-unique"] = CibValue("true" if clone.unique else "false", 0)
     for _ in range(max(clone.instance_max, 1)):
         add_instance(moment, clone)
 
 
-def add_instance(moment: Moment, clone: Resource) -> Resource | None:
+def add_instance(moment: ClusterModel, clone: Resource) -> Resource | None:
     """Add an instance to a clone; one above clone-max is to be removed."""
     if clone.template is None:
         return None
@@ -221,7 +223,7 @@ def add_instance(moment: Moment, clone: Resource) -> Resource | None:
     return instance
 
 
-def allow_by_default(moment: Moment, resource: Resource) -> None:
+def allow_by_default(moment: ClusterModel, resource: Resource) -> None:
     """Allow a resource on all nodes, unless the cluster asks for a constraint first (symmetric-cluster=false)."""
     if is_on(moment.options, "symmetric-cluster"):
         for node in moment.nodes:
@@ -237,10 +239,10 @@ def _allow(resource: Resource, node: Node) -> None:
     for inner in resource.children:
         _allow(inner, node)
     if node.id not in resource.places:
-        resource.places[node.id] = Place(node, node.score, node.probes)
+        resource.places[node.id] = NodeScore(node, node.score, node.probes)
 
 
-def parameters_on(moment: Moment, resource: Resource, node: Node) -> dict[str, str]:
+def parameters_on(moment: ClusterModel, resource: Resource, node: Node) -> dict[str, str]:
     """Return the parameters of a resource, with those of its group and clone; rules may choose other ones for each node."""
     circumstances = Circumstances(moment.now, node_attributes=node.attributes)
     found: dict[str, str] = {}

@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op, remap_operation, update
 
 from dataclasses import dataclass
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.digests import has_changed_since
 from ha_report.placement.cib.fail_counts import expected_rc, fail_count
 from ha_report.placement.cib.migrations import migrated, migration_failed
@@ -13,8 +13,8 @@ from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.operations import OnFail, interval_of, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, whole_number
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Kind, Node, Place, Resource, Role
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Ban, Node, NodeScore, Resource, ResourceKind, Role
 
 # How an operation ended, as `op-status` has it (include/crm/common/results.h).
 PENDING, DONE, CANCELLED, TIMEOUT, NOT_SUPPORTED, ERROR, HARD, FATAL, NOT_INSTALLED = range(-1, 8)
@@ -53,7 +53,7 @@ class Result:
 
 
 def apply_result(
-    moment: Moment, resource: Resource, node: Node, entry: Element, on_fail: OnFail, last_failure: Element | None
+    moment: ClusterModel, resource: Resource, node: Node, entry: Element, on_fail: OnFail, last_failure: Element | None
 ) -> tuple[OnFail, Element | None]:
     """Apply a result; return what follows from all failures so far, and the last one."""
     result = _result(resource, node, entry)
@@ -87,7 +87,7 @@ def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
     return Result(resource, node, entry, task, interval_of(entry), status, rc, expected_rc(entry))
 
 
-def _is_expired(moment: Moment, result: Result) -> bool:
+def _is_expired(moment: ClusterModel, result: Result) -> bool:
     """Return whether a failure is so old that it no longer counts (failure-timeout)."""
     resource, node = result.resource, result.node
     timeout_s = resource.failure_timeout_ms // 1000
@@ -110,7 +110,7 @@ def _is_expired(moment: Moment, result: Result) -> bool:
     return False
 
 
-def _waits_for_fencing(moment: Moment, result: Result) -> bool:
+def _waits_for_fencing(moment: ClusterModel, result: Result) -> bool:
     """Return whether the failure of a connection counts until the remote node is fenced."""
     resource = result.resource
     if not resource.reconnect_ms or not is_on(moment.options, "fencing-enabled") or not result.interval_ms:
@@ -130,7 +130,7 @@ def _is_ignored(result: Result, original: int) -> bool:
     return result.interval_ms == 0 or (result.node.online and not result.node.unclean)
 
 
-def _understand(moment: Moment, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
+def _understand(moment: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     """Set the status that follows from the return code, and the role that it proves."""
     result.rc = {_DEGRADED: _OK, _DEGRADED_PROMOTED: _PROMOTED}.get(result.rc, result.rc)
     if result.is_missing_agent:
@@ -143,7 +143,7 @@ def _understand(moment: Moment, result: Result, on_fail: OnFail, *, expired: boo
     return _understand_code(moment, result, on_fail, expired=expired)
 
 
-def _understand_code(moment: Moment, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
+def _understand_code(moment: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     resource = result.resource
     if result.rc == _OK and result.is_probe and result.expected == _NOT_RUNNING:
         result.status = DONE
@@ -174,7 +174,7 @@ def _understand_promoted(result: Result, *, expired: bool) -> None:
         result.resource.role = Role.PROMOTED
 
 
-def _block_if_stuck(moment: Moment, result: Result) -> None:
+def _block_if_stuck(moment: ClusterModel, result: Result) -> None:
     """Block a resource whose stop failed on a node that cannot be fenced."""
     if result.task == "stop" and not can_fence(moment, result.node):
         result.resource.managed, result.resource.blocked = False, True
@@ -222,7 +222,9 @@ def _key(entry: Element) -> str | None:
     return entry.attrib.get("operation_key", entry.attrib.get("id"))
 
 
-def _update_role(moment: Moment, result: Result, rc: int, last_failure: Element | None, on_fail: OnFail) -> OnFail:
+def _update_role(
+    moment: ClusterModel, result: Result, rc: int, last_failure: Element | None, on_fail: OnFail
+) -> OnFail:
     """Set the role that a success proves; return what is left of earlier failures."""
     resource, task = result.resource, result.task
     roles = {"start": Role.STARTED, "stop": Role.STOPPED, "promote": Role.PROMOTED, "migrate_from": Role.STARTED}
@@ -253,7 +255,7 @@ def _cleared(resource: Resource, on_fail: OnFail) -> OnFail:
 
 
 def _apply_failure(
-    moment: Moment, result: Result, on_fail: OnFail, last_failure: Element | None
+    moment: ClusterModel, result: Result, on_fail: OnFail, last_failure: Element | None
 ) -> tuple[OnFail, Element | None]:
     resource = result.resource
     strategy = on_fail_of(moment, resource, result.task, result.interval_ms)
@@ -275,7 +277,7 @@ def _apply_failure(
     return max(on_fail, strategy), result.entry
 
 
-def _set_role_after_failure(moment: Moment, result: Result, strategy: OnFail) -> None:
+def _set_role_after_failure(moment: ClusterModel, result: Result, strategy: OnFail) -> None:
     resource, task = result.resource, result.task
     if task == "stop":
         resource.add_score(result.node, -INFINITY)
@@ -307,6 +309,6 @@ def _set_role_after_demote(result: Result, strategy: OnFail) -> None:
         resource.role = Role.STOPPED if result.rc == _NOT_RUNNING else Role.UNPROMOTED
 
 
-def _ban_everywhere(moment: Moment, resource: Resource) -> None:
-    target = resource.top if resource.top.kind == Kind.CLONE and not resource.top.unique else resource
-    target.places = {node.id: Place(node, -INFINITY, node.probes) for node in moment.nodes}
+def _ban_everywhere(moment: ClusterModel, resource: Resource) -> None:
+    target = resource.top if resource.top.kind == ResourceKind.CLONE and not resource.top.unique else resource
+    target.places = {node.id: NodeScore(node, -INFINITY, node.probes) for node in moment.nodes}

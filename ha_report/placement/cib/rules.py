@@ -10,7 +10,7 @@ from operator import eq, ge, gt, le, lt, ne
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.values import compared, milliseconds, moment, whole_number
 
 _SUBMATCH = when_used(r"%(\d)")

@@ -30,7 +30,7 @@ _ORDINAL = when_used(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
 _DIGITS = when_used(r"(\d+)")
 
 
-class Setting(str):
+class CibValue(str):
     """The value of an option or attribute, which knows its line in the CIB."""
 
     __slots__ = ("line",)
@@ -45,7 +45,7 @@ class Setting(str):
 
 def line_of(value: str | None) -> int | None:
     """Return the line of a value; None for one that stands in no file."""
-    return value.line if isinstance(value, Setting) else None
+    return value.line if isinstance(value, CibValue) else None
 
 
 def is_true(text: str | None) -> bool:

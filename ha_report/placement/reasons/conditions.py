@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.cib_tree import Element
+from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import Implied
 from ha_report.placement.cib.rules import Circumstances, expanded, is_met, misleading_type
 from ha_report.placement.cib.values import line_of

@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Iterator
 
-from ha_report.incident.phrases import listed
-from ha_report.placement.assignment.blocked import Block
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.assignment.colocated_scores import has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role, holders
+from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, holders
 from ha_report.placement.reasons.reason import Reason, Situation, shown_name
 from ha_report.translation import Phrase
 
@@ -40,7 +40,9 @@ def dependency_reasons(
 def _places(colocation: Colocation) -> list[Node]:
     """Return the nodes where the primary resource will be, in the role that is asked for."""
     primary = colocation.primary
-    inner = primary.child if primary.kind == Kind.BUNDLE and colocation.primary_role and primary.child else primary
+    inner = (
+        primary.child if primary.kind == ResourceKind.BUNDLE and colocation.primary_role and primary.child else primary
+    )
     primitives = [part for part in inner.walk() if not part.children]
     if colocation.primary_role == Role.PROMOTED:
         primitives = [primitive for primitive in primitives if primitive.next_role == Role.PROMOTED]
@@ -107,7 +109,12 @@ def _needed_by(
 def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield that a clone or bundle already has as many instances as it may have, on the node or at all."""
     clone = next(
-        (holder for holder in (resource.top, resource.outermost) if holder.kind in (Kind.CLONE, Kind.BUNDLE)), None
+        (
+            holder
+            for holder in (resource.top, resource.outermost)
+            if holder.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
+        ),
+        None,
     )
     if clone is None or resource.assigned_to is node or clone is resource:
         return
@@ -125,7 +132,7 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
             "clone-node-max", text, clone.element.line, resource=clone.id, node=node.name, name="clone-node-max"
         )
     elif len(alike) >= clone.instance_max and alike:
-        setting = "replicas" if clone.kind == Kind.BUNDLE else "clone-max"
+        setting = "replicas" if clone.kind == ResourceKind.BUNDLE else "clone-max"
         text = Phrase.counted(
             "{clone} is limited to {count} instance ({setting}={count}), assigned to {nodes}",
             "{clone} is limited to {count} instances ({setting}={count}), assigned to {nodes}",
@@ -139,13 +146,15 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
 
 def _instances(clone: Resource, resource: Resource) -> list[Resource]:
     """Return the resources of a clone or bundle that are like one of them."""
-    if clone.kind == Kind.BUNDLE:
+    if clone.kind == ResourceKind.BUNDLE:
         return [replica.container for replica in clone.replicas] if resource.is_container else []
     name = resource.element.attrib.get("id")
     return [part for part in clone.walk() if part.element.attrib.get("id") == name]
 
 
-def waiting_reason(block: Block, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]) -> Reason:
+def waiting_reason(
+    block: StartBlocker, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]
+) -> Reason:
     """Return what a resource waits for, though it has a node."""
     if block.loop is not None:
         text = Phrase(
@@ -160,7 +169,9 @@ def waiting_reason(block: Block, resource: Resource, explain_all: Callable[[Reso
     return _waits_for_other(block, resource, explain_all)
 
 
-def _waits_for_other(block: Block, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]) -> Reason:
+def _waits_for_other(
+    block: StartBlocker, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]
+) -> Reason:
     """Return for which other resource, or for which node, a resource waits."""
     name = shown_name(resource)
     other = shown_name(block.other) if block.other is not None else ""

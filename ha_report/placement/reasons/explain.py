@@ -3,16 +3,16 @@
 from collections.abc import Iterable, Iterator
 from itertools import islice
 
-from ha_report.incident.phrases import listed
-from ha_report.placement.assignment.blocked import Block
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Kind, Node, Resource, Role, holders
+from ha_report.placement.model import Node, Resource, ResourceKind, Role, holders
 from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limits, waiting_reason
 from ha_report.placement.reasons.limits import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.nodes import node_reasons
+from ha_report.placement.reasons.not_promoted import promotion_reasons
 from ha_report.placement.reasons.preferences import negative_reasons, preference_reasons
-from ha_report.placement.reasons.promotions import promotion_reasons
-from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, Situation, shown_name
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, Situation, shown_name
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
 
@@ -46,11 +46,11 @@ def _is_named(resource: Resource, name: str) -> bool:
 
 
 def _units(resource: Resource) -> list[list[Resource]]:
-    if resource.kind == Kind.PRIMITIVE:
+    if resource.kind == ResourceKind.PRIMITIVE:
         return [[resource]]
-    if resource.kind == Kind.GROUP:
+    if resource.kind == ResourceKind.GROUP:
         return [resource.children] if resource.children else []
-    if resource.kind == Kind.BUNDLE:
+    if resource.kind == ResourceKind.BUNDLE:
         return [[replica.container] for replica in resource.replicas]
     return [unit for inner in resource.children for unit in _units(inner)]
 
@@ -64,14 +64,14 @@ class Explainer:
         self._known: dict[tuple[Resource, str], tuple[Reason, ...]] = {}
         self._open: list[tuple[Resource, str]] = []  # what is being explained: a circle ends there
 
-    def answers(self, name: str) -> list[Answer]:
+    def answers(self, name: str) -> list[PlacementAnswer]:
         """Return the answer for a resource on each node where it may be."""
         units = units_of(self._situation.moment.resources, name)
         units = [unit for unit in units if not unit[0].removed or unit[0].active_on]
         nodes = [node for node in self._situation.moment.nodes if _concerns(units, node)]
         return [self.answer(name, units, node) for node in nodes if units]
 
-    def answer(self, name: str, units: list[list[Resource]], node: Node) -> Answer:
+    def answer(self, name: str, units: list[list[Resource]], node: Node) -> PlacementAnswer:
         """Return the answer for the units of a resource on one node."""
         here = next((unit for unit in units if all(node in member.active_on for member in unit)), None)
         goes = next((unit for unit in units if self._goes_to(unit, node)), None)
@@ -80,17 +80,19 @@ class Explainer:
             left_alone = self._why_left_alone(here, node)
             stays = goes is not None or not any(member.managed for member in here)
             reasons = left_alone + self._why_unpromoted(here, node) if stays else self._why_leaving(here, node)
-            return Answer(name, node.name, verdict, _role(here), stays, reasons)
+            return PlacementAnswer(name, node.name, verdict, _role(here), stays, reasons)
         if goes is not None:
             text = Phrase("The cluster is about to start {resource} on {node}", resource=name, node=node.name)
             starts = Reason("starts", text, name="requires" if goes[0].needs_fencing else None)
-            return Answer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(starts,))
+            return PlacementAnswer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(starts,))
         unit = max(units, key=lambda candidate: min(self._situation.score(member, node) for member in candidate))
         if self._may_run(unit, node):
-            return Answer(
+            return PlacementAnswer(
                 name, node.name, NodeVerdict.MAY_RUN, None, stays=False, reasons=self._why_elsewhere(unit, node)
             )
-        return Answer(name, node.name, NodeVerdict.MAY_NOT_RUN, None, stays=False, reasons=self.why_not(unit, node))
+        return PlacementAnswer(
+            name, node.name, NodeVerdict.MAY_NOT_RUN, None, stays=False, reasons=self.why_not(unit, node)
+        )
 
     def _why_left_alone(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why the cluster does nothing with what runs on a node."""
@@ -197,14 +199,14 @@ class Explainer:
     def _with_group(self, resource: Resource, node: Node) -> Iterator[Reason]:
         """Yield that a member of a group waits for the one before it, or goes where the others are."""
         group = resource.parent
-        if group is None or group.kind != Kind.GROUP or group.children[0] is resource:
+        if group is None or group.kind != ResourceKind.GROUP or group.children[0] is resource:
             return
         before = group.children[: group.children.index(resource)]
         blocks = self._situation.blocks.starts
         down = next((member for member in before if member.assigned_to is None or member in blocks), None)
         first = before[0]
         if down is not None and group.ordered:
-            yield waiting_reason(Block("group", down, line=down.element.line), resource, self._explain_all)
+            yield waiting_reason(StartBlocker("group", down, line=down.element.line), resource, self._explain_all)
         elif group.colocated and first.assigned_to is not None and first.assigned_to is not node:
             text = Phrase(
                 "{resource} runs with the rest of {group}, which is assigned to {node}",
@@ -220,7 +222,7 @@ class Explainer:
     def _together(self, unit: list[Resource]) -> list[Resource]:
         """Return a unit, and the other members of its group, which have to run on the same node."""
         parent = unit[0].parent
-        if parent is None or parent.kind != Kind.GROUP or not parent.colocated:
+        if parent is None or parent.kind != ResourceKind.GROUP or not parent.colocated:
             return unit
         return [*unit, *(member for member in parent.children if member not in unit)]
 

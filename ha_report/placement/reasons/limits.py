@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.core import OcfRc
 from ha_report.placement.assignment.assign import is_worn_out
 from ha_report.placement.assignment.capacity import colocated, strategy
 from ha_report.placement.cib.fail_counts import fail_count
@@ -10,8 +10,8 @@ from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, line_of, score_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role, holders
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Location, Node, Probes, Resource, ResourceKind, Role, holders
 from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import (
     Reason,
@@ -52,7 +52,7 @@ def locations_of(resource: Resource, node: Node) -> Iterator[tuple[Resource, Loc
                 yield holder, location, location.scores[node.id]
 
 
-def rule_reasons(moment: Moment, location: Location, node: Node) -> tuple[Reason, ...]:
+def rule_reasons(moment: ClusterModel, location: Location, node: Node) -> tuple[Reason, ...]:
     """Return the conditions that decide the rule of a constraint on a node; none if it has no rule."""
     if location.rule is None:
         return ()
@@ -63,7 +63,7 @@ def rule_reasons(moment: Moment, location: Location, node: Node) -> tuple[Reason
     return tuple(condition_reasons(location.rule, circumstances, node.name))
 
 
-def _locations(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+def _locations(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     for holder, location, score in locations_of(resource, node):
         if score > -INFINITY:
             continue
@@ -83,7 +83,7 @@ def bad_health(node: Node, resource: str) -> Reason:
     return health_reason(resource, node.name, name, value, line_of(value))
 
 
-def _discovery(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+def _discovery(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield that the cluster may not look for a resource on a node, or needs a constraint to use it."""
     place = resource.places.get(node.id)
     exclusive = [holder for holder in holders(resource) if holder.exclusive_probes and holder.locations]
@@ -109,7 +109,7 @@ def _discovery(moment: Moment, resource: Resource, node: Node) -> Iterator[Reaso
         yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_permissions(moment, resource, node)))
 
 
-def _unmet_permissions(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+def _unmet_permissions(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield why the rules that would allow a resource on a node are not met."""
     for location in (location for holder in holders(resource) for location in holder.locations):
         if location.rule and node.id not in location.scores and score_of(location.rule.attrib.get("score")) >= 0:
@@ -141,7 +141,7 @@ _HERE = {
 }
 
 
-def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+def _failures(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     name = shown_name(resource)
     alike = [part for part in resource.top.walk() if shown_name(part) == name] if not resource.unique else [resource]
     for ban in (ban for instance in alike for ban in instance.bans if ban.node is node and ban.why in _HERE):
@@ -170,13 +170,13 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
         yield Reason("fail-count", text, found.line, resource=name, node=node.name)
 
 
-def capacity_reasons(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:
+def capacity_reasons(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield that a node has not enough left of what a resource needs."""
     if strategy(moment) == "default" or resource.assigned_to is node:
         return
     need: dict[str, int] = dict(resource.utilization)
     for other in colocated(resource):
-        if other.kind == Kind.PRIMITIVE and other is not resource and other.assigned_to is not node:
+        if other.kind == ResourceKind.PRIMITIVE and other is not resource and other.assigned_to is not node:
             need = {key: need.get(key, 0) + other.utilization.get(key, 0) for key in need | other.utilization}
     for key, amount in need.items():
         if amount > node.capacity.get(key, 0):

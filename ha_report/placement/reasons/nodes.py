@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import line_of
-from ha_report.placement.cluster_model import Moment
+from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
@@ -24,7 +24,7 @@ _WHY_LOST = {
 }
 
 
-def node_reasons(moment: Moment, node: Node) -> Iterator[Reason]:
+def node_reasons(moment: ClusterModel, node: Node) -> Iterator[Reason]:
     """Yield why a node is not available, the most lasting reason first."""
     if node.unclean:
         yield _lost(moment, node)
@@ -44,7 +44,7 @@ def node_reasons(moment: Moment, node: Node) -> Iterator[Reason]:
         yield Reason("node-maintenance", text, line, node=node.name)
 
 
-def _lost(moment: Moment, node: Node) -> Reason:
+def _lost(moment: ClusterModel, node: Node) -> Reason:
     why = _WHY_LOST[node.unclean_reason or "never-seen"]
     if can_fence(moment, node):
         text = Phrase("{node} is lost and has to be fenced: {why}", node=node.name, why=why)

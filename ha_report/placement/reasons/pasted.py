@@ -3,16 +3,22 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cib_tree import Element
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
-from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.cluster_config.constraint_graph import (
+    MINUS_INFINITY,
+    constraints,
+    constraints_on,
+    holder_names,
+    is_of_promotion,
+)
+from ha_report.incident.cluster_config.lookups import TRUE, known_nodes, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Evidence, FailCount, NodeState, Source, base_name
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.status_lines import line_of
 from ha_report.placement.cib.elements import Implied
 from ha_report.placement.cib.rules import Circumstances, is_met
 from ha_report.placement.cib.values import INFINITY, score_of

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.model import Colocation, Kind, Location, Node, Resource
+from ha_report.placement.model import Colocation, Location, Node, Resource, ResourceKind
 from ha_report.placement.reasons.limits import bad_health, locations_of
 from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
 from ha_report.translation import Phrase
@@ -98,7 +98,7 @@ def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]
 
 def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[int, Reason]]:
     group = resource.parent
-    members = group.children if group is not None and group.kind == Kind.GROUP else [resource]
+    members = group.children if group is not None and group.kind == ResourceKind.GROUP else [resource]
     for member in members:
         for holder, location, score in locations_of(member, chosen):
             other = location.scores.get(node.id, 0)

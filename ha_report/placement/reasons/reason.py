@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.constraints import LEFT_BY_MOVES
+from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES
 from ha_report.placement.cib.values import INFINITY
 from ha_report.translation import Phrase
 
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
     from ha_report.placement.assignment.assign import Assigner
     from ha_report.placement.assignment.blocked import Blocks
-    from ha_report.placement.cluster_model import Moment
+    from ha_report.placement.cluster_model import ClusterModel
     from ha_report.placement.model import Node, Resource
 
 
@@ -44,7 +44,7 @@ class Reason(NamedTuple):
     steps: tuple[str, ...] = ()  # against it, in place of those against the reasons that follow from it
 
 
-class Answer(NamedTuple):
+class PlacementAnswer(NamedTuple):
     """Whether a resource runs on a node, and why."""
 
     resource: str
@@ -58,7 +58,7 @@ class Answer(NamedTuple):
 class Situation(NamedTuple):
     """A moment as the scheduler decided it."""
 
-    moment: Moment
+    moment: ClusterModel
     assigner: Assigner
     blocks: Blocks  # what cannot start yet
 

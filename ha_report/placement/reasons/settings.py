@@ -6,13 +6,13 @@ from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import is_true, line_of
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Kind, Resource, Role, holders
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Ban, Resource, ResourceKind, Role, holders
 from ha_report.placement.reasons.reason import Reason, shown_name, with_words
 from ha_report.translation import Phrase
 
 
-def setting_reasons(moment: Moment, resource: Resource) -> Iterator[Reason]:
+def setting_reasons(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
     """Yield why a resource is not started on any node, the most lasting reason first."""
     if resource.removed:
         text = Phrase("{resource} is no longer configured", resource=resource.id)
@@ -40,7 +40,7 @@ def _disabled(resource: Resource) -> Iterator[Reason]:
         yield Reason("disabled", text, line_of(value), resource=name)
 
 
-def _cluster_wide(moment: Moment) -> Iterator[Reason]:
+def _cluster_wide(moment: ClusterModel) -> Iterator[Reason]:
     options = moment.options
     if is_on(options, "stop-all-resources"):
         text = Phrase("The cluster stops all resources (stop-all-resources=true)")
@@ -53,7 +53,7 @@ def _cluster_wide(moment: Moment) -> Iterator[Reason]:
         yield Reason("no-fence-device", text, line_of(option(options, "fencing-enabled")))
 
 
-def _unmanaged(moment: Moment, resource: Resource) -> Iterator[Reason]:
+def _unmanaged(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
     meta = resource.meta
     if is_on(moment.options, "maintenance-mode"):
         return
@@ -67,7 +67,7 @@ def _unmanaged(moment: Moment, resource: Resource) -> Iterator[Reason]:
         yield Reason("unmanaged", text, line_of(meta.get("is-managed")), resource=name, name="is-managed")
 
 
-def _tickets(moment: Moment, resource: Resource) -> Iterator[Reason]:
+def _tickets(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
     for holder in holders(resource):
         for constraint in holder.tickets:
             is_for_all = constraint.role != Role.PROMOTED or constraint.loss_policy == "stop"
@@ -98,7 +98,7 @@ _EVERYWHERE = {
 def _blocked(resource: Resource) -> Iterator[Reason]:
     """Yield the failures that keep a resource from all nodes."""
     name, first = shown_name(resource), dict[str, Ban]()
-    instances = resource.top.walk() if resource.top.kind == Kind.CLONE and not resource.unique else [resource]
+    instances = resource.top.walk() if resource.top.kind == ResourceKind.CLONE and not resource.unique else [resource]
     for ban in (ban for instance in instances if shown_name(instance) == name for ban in instance.bans):
         if ban.why in _EVERYWHERE and first.setdefault(ban.why, ban) is ban:
             yield Reason(ban.why, with_words(_EVERYWHERE[ban.why], resource=name), ban.line, resource=name)

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine, changing
+from parsers.text.forms.model import Form, Lines, NumberedLine, changing
 
 _SINGLE, _DOUBLE = "‘’‚‛´", "“”„‟"
 _SPACES = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"

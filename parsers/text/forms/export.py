@@ -12,8 +12,8 @@ from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
 from ha_report.incident.tolerances import VIEWER_LAG_S
-from parsers.logs.clock import DAY, Moment, in_nearest_year, timed_lines, zone_difference_s
-from parsers.text.forms.form import Lines, NumberedLine
+from parsers.logs.clock import DAY, LineTime, in_nearest_year, timed_lines, zone_difference_s
+from parsers.text.forms.model import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, readings_of
 
 _IN_MEMORY = 16 << 20  # bytes of entries; more wait in a file
@@ -155,7 +155,7 @@ def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
     return numbers if is_ordered or not example.moment.dated else sorted(numbers, key=times.__getitem__)
 
 
-def _add_clues(viewed: Moment, line: str, facts: ExportFacts) -> None:
+def _add_clues(viewed: LineTime, line: str, facts: ExportFacts) -> None:
     """Add the year and the zone of a line, if the viewer's time is that of the line."""
     own = next((moment for _, _, moment, _ in timed_lines([line])), None)
     if own is None or own.absolute or not viewed.dated:

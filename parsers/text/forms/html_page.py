@@ -6,7 +6,7 @@ from html import escape
 
 from ha_report.files.safe_regex import when_used
 from parsers.recognise import xml_format
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined
+from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
 _PAGE = when_used(
     r"\s*(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|body|div|p|pre|span|table|br|meta|code|font)\b",

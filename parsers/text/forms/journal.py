@@ -10,8 +10,8 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine, changing
 from parsers.text.forms.log_line import iso_time, journal_line
+from parsers.text.forms.model import Form, Lines, NumberedLine, changing
 
 _JSON = when_used(r'^(?:\x1e|data: )?\{(?:[^\n]*|\n\s*)"(?:__REALTIME_TIMESTAMP|__CURSOR)"', re.MULTILINE)
 _EXPORT = when_used(r"^__REALTIME_TIMESTAMP=\d+\r?$", re.MULTILINE)

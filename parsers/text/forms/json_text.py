@@ -13,11 +13,11 @@ from typing import Any
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined, lines_in
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.log_columns import columns_by_name, is_line, row_entry
 from parsers.text.forms.log_line import journal_line
+from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
 _BEGIN = when_used(r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]")  # Ansible prints `ok: [node02] => {`
 _ANSIBLE = when_used(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from parsers.logs.statements import DAEMONS
+from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.forms.export import Entry
 from parsers.text.forms.log_line import syslog_header
 from parsers.text.written_times import readings_of

@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.times import instant
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 
 LEVELS = ("emerg", "alert", "crit", "error", "warning", "notice", "info", "debug")
 _HAS_LEVEL = when_used(r"\s*(?:\w+: )?\s*(?:" + "|".join(LEVELS) + r")\s*:", re.IGNORECASE)

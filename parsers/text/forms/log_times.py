@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.tolerances import LOG_LINES_APART
 from parsers.logs.clock import timed_lines
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
-from parsers.text.forms.form import Lines, joined
 from parsers.text.forms.log_line import first_lines, is_log
+from parsers.text.forms.model import Lines, joined
 from parsers.text.written_times import split_time
 
 _CLOCK = when_used(r"\d:\d\d:\d\d")

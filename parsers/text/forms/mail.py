@@ -15,7 +15,7 @@ from ha_report.files.compression import DAMAGE, compression_of, decompressed
 from ha_report.files.safe_regex import when_used
 from parsers.recognise import HEAD, foreign_kind, is_binary
 from parsers.text.encodings import encoding_of
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined, lines_in
+from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
 if TYPE_CHECKING:
     from email.message import Message

@@ -3,7 +3,7 @@
 import re
 from html.parser import HTMLParser
 
-from parsers.text.forms.form import NumberedLine
+from parsers.text.forms.model import NumberedLine
 
 _BLOCKS = {
     "address", "article", "blockquote", "body", "br", "dd", "div", "dl", "dt", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "ol", "p",

@@ -7,8 +7,8 @@ from itertools import chain, islice, takewhile
 from textwrap import dedent
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined
 from parsers.text.forms.known_text import is_known
+from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
 _LINES = 200  # that show whether a text has a prefix
 _MOST = 0.9  # of them have it; a heading may stand above

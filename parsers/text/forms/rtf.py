@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine
+from parsers.text.forms.model import Form, Lines, NumberedLine
 
 _TOKEN = when_used(
     r"\\(?P<word>[a-z]{1,32})(?P<number>-?\d{1,10})? ?|\\'(?P<byte>[0-9a-f]{2})|\\(?P<symbol>[^a-z])|(?P<brace>[{}])|(?P<newline>\r?\n)"

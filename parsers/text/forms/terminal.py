@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, changing
+from parsers.text.forms.model import Form, Lines, changing
 
 _TO_OTHER_LINE = when_used(r"\x1b\[[0-9;]*[HfdEF]|\x1b\[[23]?J|\x1b[Mc]")
 _SEQUENCE = when_used(

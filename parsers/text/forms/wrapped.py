@@ -7,7 +7,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine
+from parsers.text.forms.model import Form, Lines, NumberedLine
 
 _LINES = 400  # that show whether a text is wrapped
 _NARROWEST, _WIDEST = 60, 320

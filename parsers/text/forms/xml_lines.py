@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from functools import lru_cache
 from itertools import dropwhile
 
-from parsers.text.forms.form import Form, Lines, NumberedLine, lines_in
 from parsers.text.forms.known_text import XML_BEGIN, is_known_but_for_xml, xml_begin
+from parsers.text.forms.model import Form, Lines, NumberedLine, lines_in
 
 _LONG = 4096  # characters of a line; tags of Pacemaker's tools are shorter
 _NARROWEST, _WIDEST = 60, 400  # of terminals

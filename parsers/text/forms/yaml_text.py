@@ -7,9 +7,9 @@ from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.export import DamagedExportError, Entry, Export
-from parsers.text.forms.form import Lines, NumberedLine, joined, numbered
 from parsers.text.forms.json_text import entries_of_document
 from parsers.text.forms.known_text import is_known
+from parsers.text.forms.model import Lines, NumberedLine, joined, numbered
 
 _BEGIN = when_used(r"---\r?\n|(?:- )?[\w@']{1,40}:\s")
 _MESSAGE = when_used(

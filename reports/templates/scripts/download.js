@@ -5,7 +5,7 @@
   const { all, block, readable, visible } = haReport;
   const SEVERITIES = ["notice", "warning", "error"];
   const COLUMNS = ["node", "kind", "severity", "resource", "operation", "text", "file"];
-  // Spreadsheets take such a cell for a formula, also with full-width signs (reports/csv_report.py).
+  // Spreadsheets take such a cell for a formula, also with full-width signs (reports/exports/events_csv.py).
   const FORMULA = /^\s*[=+\-@＝＋－＠]/;
 
   // ISO 8601 of microseconds since 1970, as Python writes it: without a fraction where there is none.

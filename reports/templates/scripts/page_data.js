@@ -33,7 +33,7 @@ const haReport = (() => {
     all: (selector, root = document) => [...root.querySelectorAll(selector)],
     filled: (text, words) => text.replace(/\{(\w+)\}/g, (_, name) => words[name]),
     thousands: (number) => number.toLocaleString(document.documentElement.lang),
-    // Makes control and direction characters visible, as reports/control_characters.py does.
+    // Makes control and direction characters visible, as reports/text/control_characters.py does.
     visible: (text) =>
       text.replace(
         // eslint-disable-next-line no-control-regex -- they are what it looks for

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands.main import main
-from ha_report.files.bundle import Manifest, NodeRecord
+from ha_report.files.bundle_format import Manifest, NodeRecord
 
 
 def anonymous(text):

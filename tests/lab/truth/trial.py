@@ -5,9 +5,9 @@ from datetime import timezone
 from pathlib import Path
 from typing import Any
 
-from ha_report.incident.facts.listing import facts_of
+from ha_report.incident.facts.all_facts import facts_of
 from ha_report.reading import read_incident
-from reports.json_report import fact_entry
+from reports.exports.report_json import fact_entry
 from tests.lab.truth.forms import LOGS, Form, unpack
 from tests.lab.truth.judge import Verdict, judge
 from tests.lab.truth.recording import Recording

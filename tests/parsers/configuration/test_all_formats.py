@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.configuration import ConfiguredResource
+from ha_report.incident.model.configuration import ConfiguredResource
 from parsers.configuration import cib_configuration, crm
 from parsers.configuration import pcs as configure_pcs
 from parsers.configuration import text as configure
@@ -280,7 +280,7 @@ ELEMENTS = st.recursive(
 
 def element(parts):
     tag, attributes, children = parts
-    return xml_tree.Element(tag, attributes, 1, [element(child) for child in children])
+    return xml_tree.XmlElement(tag, attributes, 1, [element(child) for child in children])
 
 
 @given(ELEMENTS)

@@ -10,14 +10,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import opened
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 from ha_report.knowledge.base import patterns
 from parsers.logs.clock import FileClock
 from parsers.logs.formats import FORMATS
-from parsers.logs.headers import UNKNOWN, header_of, parse_stamp
+from parsers.logs.line_headers import UNKNOWN, header_of, parse_stamp
 from parsers.logs.operation_records import ctime_stamp, operation_of, plausible, rc_of, record_of
-from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
-from parsers.logs.statements import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
+from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
+from parsers.logs.unknown_errors import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.text.plain_text import plain
 
 PATTERNS = patterns()

@@ -5,7 +5,7 @@ from dateutil import tz
 
 from ha_report.times import SECOND
 from parsers.logs.clock import CachedZone, FileClock, add_years, years_to_add
-from parsers.logs.formats import Stamp
+from parsers.logs.formats import LogTimestamp
 
 
 def us(*parts):
@@ -13,7 +13,7 @@ def us(*parts):
 
 
 def stamp(month, day, second=0, year=0, offset_s=None):
-    return Stamp(year, month, day, second, 0, offset_s)
+    return LogTimestamp(year, month, day, second, 0, offset_s)
 
 
 def settled(stamps, collected):

@@ -2,8 +2,8 @@ import re
 
 import pytest
 
-from parsers.logs.formats import FORMATS, Stamp
-from parsers.logs.headers import LineReader
+from parsers.logs.formats import FORMATS, LogTimestamp
+from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import plain
 
 # What the example of each format gives, in their order.
@@ -87,12 +87,12 @@ def test_the_sign_of_a_format_is_part_of_its_expression(row):
 @pytest.mark.parametrize(
     ("text", "stamp"),
     [
-        ("Feb 29 23:59:59 n crmd[1]: x", Stamp(0, 2, 29, 86399, 0, None)),
-        ("Nov  3 02:01:35.5 n crmd[1]: x", Stamp(0, 11, 3, 7295, 500_000, None)),
-        ("2019-03-22T10:57:27.930481+0800 n crmd[1]: x", Stamp(2019, 3, 22, 39447, 930_481, 28_800)),
-        ("2019-03-22T10:57:27Z n crmd[1]: x", Stamp(2019, 3, 22, 39447, 0, 0)),
-        ("2019-03-22 10:57:27,123-03:30 n crmd[1]: x", Stamp(2019, 3, 22, 39447, 123_000, -12_600)),
-        ("crmd[1]: 2011/12/01_16:55:21 info: x", Stamp(2011, 12, 1, 60_921, 0, None)),
+        ("Feb 29 23:59:59 n crmd[1]: x", LogTimestamp(0, 2, 29, 86399, 0, None)),
+        ("Nov  3 02:01:35.5 n crmd[1]: x", LogTimestamp(0, 11, 3, 7295, 500_000, None)),
+        ("2019-03-22T10:57:27.930481+0800 n crmd[1]: x", LogTimestamp(2019, 3, 22, 39447, 930_481, 28_800)),
+        ("2019-03-22T10:57:27Z n crmd[1]: x", LogTimestamp(2019, 3, 22, 39447, 0, 0)),
+        ("2019-03-22 10:57:27,123-03:30 n crmd[1]: x", LogTimestamp(2019, 3, 22, 39447, 123_000, -12_600)),
+        ("crmd[1]: 2011/12/01_16:55:21 info: x", LogTimestamp(2011, 12, 1, 60_921, 0, None)),
     ],
 )
 def test_times_are_read_as_written(text, stamp):
@@ -171,7 +171,7 @@ def test_a_number_of_more_than_nine_digits_is_no_pid(digits, pid):
 @pytest.mark.parametrize(("zone", "offset_s"), [("UTC", 0), ("+08", 28_800), ("CST", None)])
 def test_an_abbreviation_that_several_zones_share_gives_no_offset(zone, offset_s):
     line = LineReader().read(f"Mon 2026-11-23 02:01:35 {zone} n crmd[1]: x")
-    assert line.stamp == Stamp(2026, 11, 23, 7295, 0, offset_s)
+    assert line.stamp == LogTimestamp(2026, 11, 23, 7295, 0, offset_s)
 
 
 def test_lines_that_differ_only_in_their_time_have_the_same_text_around_it():

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.incident.model import InputFile
-from parsers.logs.clock import Moment
+from ha_report.incident.model.core import InputFile
+from parsers.logs.clock import LineTime
 from parsers.logs.event_limit import keep_most
 from parsers.logs.log_file import read_blocks, read_log
 from parsers.logs.parallel import Log, join, read_logs
@@ -70,6 +70,6 @@ def test_a_small_log_is_read_at_once(tmp_path):
 def test_of_a_section_only_its_lines_are_read_and_they_keep_their_numbers(tmp_path):
     path = tmp_path / "log"
     path.write_text(errors(1, 2, 3, 4))
-    width, moment = len(errors(1)), Moment(0, absolute=True, dated=True)
+    width, moment = len(errors(1)), LineTime(0, absolute=True, dated=True)
     [log] = read_logs([Log(path, InputFile("log"), LogSection(width, 3 * width, moment, moment, None))], 1)
     assert log.lines == [2, 3]

@@ -7,8 +7,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from ha_report.incident.model import InputFile
-from parsers.logs.clock import Moment, add_years, new_years_before
+from ha_report.incident.model.core import InputFile
+from parsers.logs.clock import LineTime, add_years, new_years_before
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
@@ -60,7 +60,9 @@ def without_years(slow):
 
 
 def in_2000(time_us, dated):
-    return time_us if dated or time_us is None else add_years(time_us, -new_years_before(Moment(time_us, False, False)))
+    return (
+        time_us if dated or time_us is None else add_years(time_us, -new_years_before(LineTime(time_us, False, False)))
+    )
 
 
 def assert_agree(data, seen=lambda slow: slow):

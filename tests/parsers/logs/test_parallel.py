@@ -7,9 +7,9 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.model import InputFile
+from ha_report.incident.model.core import InputFile
 from parsers.logs import log_file, parallel
-from parsers.logs.clock import Moment
+from parsers.logs.clock import LineTime
 from parsers.logs.parallel import Log, read_logs
 from parsers.logs.window import LogSection
 from parsers.read import ReadOptions, read
@@ -17,7 +17,7 @@ from tests.parsers.logs.generated_logs import make
 
 ASKED = "node02 crmd: [1]: info: do_lrm_rsc_op: Performing key=13:3:8:4863814a op=p:1_monitor_5000 )"
 TOLD = "node02 crmd: [1]: info: process_lrm_event: LRM operation p:1_monitor_5000 (call=8, rc={}, cib-update=7, confirmed=false) x"
-NOON = Moment(0, absolute=True, dated=True)
+NOON = LineTime(0, absolute=True, dated=True)
 NOISE = "node02 cron[7]: nothing\n"
 
 

@@ -5,7 +5,7 @@ from itertools import accumulate
 
 import pytest
 
-from ha_report.incident.model import InputFile
+from ha_report.incident.model.core import InputFile
 from ha_report.times import SECOND
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog

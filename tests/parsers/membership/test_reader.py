@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.configuration import Link, Member
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import ClusterLink, Member
+from ha_report.incident.model.core import Source
 from parsers.membership import cluster_conf, reader
 from parsers.text import xml_tree
 from tests.conftest import SHARED
@@ -100,7 +100,10 @@ def test_corosync_conf_of_1_and_2_tells_rings_and_no_nodes():
         "\tinterface {\n\t\tringnumber: 1\n\t\tbindnetaddr: 10.10.10.0\n\t\tmember {\n\t\t\tmemberaddr: 10.10.10.17\n\t\t}\n\t}\n}\n"
     )
     facts = read(text)
-    assert facts.links == (Link("0", None, "10.67.16.0", None, at(4)), Link("1", None, "10.10.10.0", None, at(9)))
+    assert facts.links == (
+        ClusterLink("0", None, "10.67.16.0", None, at(4)),
+        ClusterLink("1", None, "10.10.10.0", None, at(9)),
+    )
     assert facts.nodes == (Member(None, None, ("10.10.10.17",), None, at(12)),)
     assert (facts.token_ms, facts.two_node, facts.quorate) == (5000, None, None)
 

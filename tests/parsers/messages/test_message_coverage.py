@@ -6,11 +6,11 @@ from collections import Counter
 import pytest
 
 from ha_report.knowledge.base import patterns
-from parsers.logs.headers import LineReader
+from parsers.logs.line_headers import LineReader
 from parsers.logs.operation_records import record_of
 from parsers.logs.scan import Scanner
-from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
-from parsers.logs.statements import DAEMONS
+from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
+from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.plain_text import plain
 
 PATTERNS = patterns()

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.knowledge.base import patterns
 
 PATTERNS = patterns()

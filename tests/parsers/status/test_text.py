@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.incident.model import FailCount, NodeState
+from ha_report.incident.model.core import FailCount, NodeState
 from parsers.status.recognise import has_hints, has_status_lines, looks_like
 from parsers.status.text import read
 from tests.conftest import SHARED

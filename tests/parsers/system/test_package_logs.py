@@ -5,7 +5,7 @@ from shutil import which
 
 import pytest
 
-from parsers.readers import PACKAGE_LOG, system_format
+from parsers.readers_by_format import PACKAGE_LOG, system_format
 from parsers.system import package_logs
 from parsers.system.local_times import NodeTime
 

@@ -5,7 +5,7 @@ from datetime import datetime, timezone
 import pytest
 
 from ha_report.errors import NothingToRead
-from ha_report.incident.model import InputFile
+from ha_report.incident.model.core import InputFile
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.reading import read_incident
 from parsers.logs.log_file import read_blocks

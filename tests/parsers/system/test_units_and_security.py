@@ -4,12 +4,12 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.diagnosis.investigation.faults.settings import number_of
-from ha_report.incident.node_differences import differences_of
+from ha_report.diagnosis.investigation.faults.service_config import number_of
+from ha_report.incident.nodes.node_differences import differences_of
 from ha_report.incident.nodes.node_system import denials_near
+from parsers.bundle_layouts import LAYOUTS, kind_of_section
 from parsers.documents import read_document
-from parsers.layouts import LAYOUTS, kind_of_section
-from parsers.readers import SYSTEM_READERS
+from parsers.readers_by_format import SYSTEM_READERS
 from tests.parsers.system.test_system_of_a_node import AT_US, CLUSTER, read, sections  # noqa: F401 - read is a fixture
 
 # ruff: noqa: F811 - the fixture is an argument

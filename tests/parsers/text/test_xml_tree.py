@@ -2,7 +2,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from parsers.text.xml_tree import Element, parse
+from parsers.text.xml_tree import XmlElement, parse
 
 CIB = b"""<?xml version="1.0"?>
 <cib epoch="7">
@@ -109,7 +109,7 @@ def test_nesting_deeper_than_python_recurses_is_read():
 @given(st.binary(max_size=300))
 def test_no_bytes_make_it_raise(data):
     document = parse(data)
-    assert document.root is None or isinstance(document.root, Element)
+    assert document.root is None or isinstance(document.root, XmlElement)
 
 
 @given(st.integers(0, len(CIB)), st.binary(max_size=4))

@@ -4,22 +4,22 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
-from ha_report.diagnosis.investigation.faults.addresses import free_port
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.settings import number_of, where_set
+from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
+from ha_report.diagnosis.investigation.faults.service_config import number_of, where_set
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.config_differences import config_files
-from ha_report.incident.configuration import ListeningPort
-from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.constraints import is_tied, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
+from ha_report.incident.cluster_config.lookups import configurations
+from ha_report.incident.cluster_config.service_names import is_one_of, service_names
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
-from ha_report.incident.history.stays import stays_of
-from ha_report.incident.model import has_name
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.model.configuration import ListeningPort
+from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
-from ha_report.incident.phrases import clock
-from ha_report.incident.service_names import is_one_of, service_names
+from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.tolerances import ONE_TRANSITION
+from ha_report.incident.wording.phrases import clock
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound

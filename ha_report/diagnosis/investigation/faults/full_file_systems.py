@@ -5,17 +5,17 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.paths import lack_of_space
-from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_in
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_in
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import FileSystem
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import FileSystem
+from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.tolerances import DISK_FILLS
-from ha_report.incident.trouble import Period
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.translation import Phrase
 
 _NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
@@ -86,11 +86,15 @@ def _with_backlog(inquiry: Inquiry, fault: Fault) -> Fault:
     return fault._replace(title=title, parts=(*fault.parts, fact), fix=fix)
 
 
-def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, Statement]]:
+def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]:
     texts = (message.words for message in inquiry.messages if Error.NO_SPACE in message.errors)
     folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
-    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, Period(end_us - DISK_FILLS, end_us)):
-        if line.origin is Origin.SERVICE and "o space" not in line.words and (task := _FAILED_TASK.search(line.words)):
+    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FILLS, end_us)):
+        if (
+            line.origin is MessageOrigin.SERVICE
+            and "o space" not in line.words
+            and (task := _FAILED_TASK.search(line.words))
+        ):
             yield from ((task[1], folder, line) for folder in folders if f"{folder}/" in line.words)

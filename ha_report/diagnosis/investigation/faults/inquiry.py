@@ -8,15 +8,15 @@ from typing import NamedTuple, TypeVar
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import real
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.operations.run_periods import last_good_start
-from ha_report.incident.system_facts import PathStatus
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
 Result = TypeVar("Result")

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import Command, delete_parameter, networking
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route, segment_of
-from ha_report.incident.finding import Part
+from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route, segment_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
-from ha_report.incident.phrases import listed
+from ha_report.incident.results.finding import Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _MOST_LINES = 3

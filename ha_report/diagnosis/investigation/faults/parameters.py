@@ -3,25 +3,25 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter, set_timeout
-from ha_report.diagnosis.investigation.before import onset_of
+from ha_report.diagnosis.investigation.deciding_line import has_given_up
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.leads import has_given_up
+from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.changes.change import ADDED, Change
-from ha_report.incident.changes.listing import changes_of
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import ADDED, Change
+from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.incident.cluster_config.typos import similar_names
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_periods import last_good_stay, timeout_ms_in
-from ha_report.incident.phrases import clock
-from ha_report.incident.trouble import Trouble
-from ha_report.incident.typing_errors import similar_names
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import clock
 from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
 

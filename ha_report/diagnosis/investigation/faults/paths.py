@@ -7,20 +7,20 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.rights import (
+from ha_report.diagnosis.investigation.faults.permissions import (
     closed_to_service,
     foreign_entries,
     not_executable,
     wrong_rights,
 )
-from ha_report.diagnosis.investigation.faults.settings import SHARED_FOLDERS, service_lines
+from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.config_differences import config_files
-from ha_report.incident.configuration import FileSystem
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import FileSystem
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
@@ -32,9 +32,9 @@ from ha_report.incident.nodes.node_paths import (
     status_of,
     statuses_of,
 )
+from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.operations.run_periods import last_good_start
-from ha_report.incident.phrases import listed
-from ha_report.incident.system_facts import PathStatus
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

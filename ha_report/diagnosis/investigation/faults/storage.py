@@ -10,17 +10,17 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import agent_type, resource_of
-from ha_report.incident.constraints import tied_to
+from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between
-from ha_report.incident.finding import Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of
-from ha_report.incident.phrases import clock
+from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import STORAGE_ERROR_NOTICED
+from ha_report.incident.wording.phrases import clock
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

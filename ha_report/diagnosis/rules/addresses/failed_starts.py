@@ -8,7 +8,8 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
-from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
@@ -19,22 +20,27 @@ from ha_report.diagnosis.investigation.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
+from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
-from ha_report.diagnosis.investigation.faults.start import start_faults
-from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.told_facts import fact_parts
-from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
-from ha_report.incident.configuration_lookups import known_nodes, resource_of
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.ip_addresses import (
+    addresses,
+    interfaces_in_segment,
+    is_gone,
+    needs_route,
+    segment_of,
+)
+from ha_report.incident.cluster_config.lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc, Source
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
-from ha_report.incident.operations.failures import failures as all_failures
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import failures as all_failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 

@@ -8,15 +8,15 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.addresses import addresses, segment_of
-from ha_report.incident.configuration import Address, ConfiguredResource, Interface
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.ip_addresses import addresses, segment_of
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Snapshot, Source, base_name
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.configuration import Address, ConfiguredResource, Interface
+from ha_report.incident.model.core import Event, Snapshot, Source, base_name
 from ha_report.incident.nodes.node_network import (
     Ip,
     NodeNetwork,
@@ -26,8 +26,8 @@ from ha_report.incident.nodes.node_network import (
     last_networks,
     networks_of,
 )
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -6,23 +6,23 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
-from ha_report.diagnosis.build_finding import clean_up, finding_from, related_failures
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.addresses import addresses, is_address, is_gone, other_stopped, sharing
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import configurations, multi_node_resources, parameters_of
+from ha_report.incident.cluster_config.ip_addresses import addresses, is_address, is_gone, other_stopped, sharing
+from ha_report.incident.cluster_config.lookups import configurations, multi_node_resources, parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.node_network import NodeNetwork, are_gathered_together, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.nodes.separated_nodes import separated_nodes
-from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
-from ha_report.incident.operations.failures import agent_message, lines_of_agent
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

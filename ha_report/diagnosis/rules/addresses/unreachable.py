@@ -4,15 +4,15 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.addresses import addresses
-from ha_report.incident.configuration import Address, NetworkFacts, Ping
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.ip_addresses import addresses
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model.configuration import Address, NetworkFacts, Ping
+from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
-from ha_report.incident.phrases import listed, plural
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed, plural
 from ha_report.translation import Phrase
 
 _SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the node

@@ -6,28 +6,28 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.explained_finding import Frame, investigated
+from ha_report.diagnosis.findings.fact_sentences import end_parts
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.investigation.leads import companion_of
+from ha_report.diagnosis.investigation.deciding_line import companion_of
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.told_facts import end_parts
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.facts.of_nodes import absent_facts
-from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
-from ha_report.incident.history.present import membership_after, rejoined_after_boot
+from ha_report.incident.history.later_recovery import end_of_set_up, is_of_set_up
+from ha_report.incident.history.remaining_effects import membership_after, rejoined_after_boot
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source, base_name
+from ha_report.incident.model.core import Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.found_running import found_running
-from ha_report.incident.trouble import TroubleKind
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import TroubleKind
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -112,12 +112,12 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         time=utc(problem.first_us),
         evidence=(*quotes(incident, proof), *(watchdog[1:] if watchdog else ())),
     )
-    trouble = troubles.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
+    trouble = from_failures.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
     leads = (
         Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
         for each in companions
     )
-    return investigated(incident, draft, trouble, Frame(before=card.remedy if card else tuple(leads)), found)
+    return investigated(incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(leads)), found)
 
 
 def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:

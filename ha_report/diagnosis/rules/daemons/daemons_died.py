@@ -10,25 +10,25 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.from_failures import joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.told_facts import fact_parts, ids_of
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
+from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.episodes import episodes
-from ha_report.incident.facts.listing import during
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.history.present import rejoined_after_boot
+from ha_report.incident.history.remaining_effects import rejoined_after_boot
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, base_name
+from ha_report.incident.model.core import Event, base_name
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by, outage_of_daemon
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import result_lines
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -161,7 +161,7 @@ def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure
     if daemon not in _EXECUTORS or death.time_us is None:
         return []
     meanwhile = {
-        fact.id for fact in during(incident, outage_of_daemon(death), Kind.FAILED) if fact.node == death.writer
+        fact.id for fact in during(incident, outage_of_daemon(death), FactKind.FAILED) if fact.node == death.writer
     }
     failed = (failure for failure, fact in failed_facts(incident).items() if fact.id in meanwhile)
     return [failure for failure in failed if failure.first.status in _NOT_EXECUTED]

@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
-from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.told_facts import fact_parts
-from ha_report.incident.configuration_lookups import parameters_of, resource_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import events_of, logged_during, quotes
 from ha_report.incident.facts.episodes import episodes, reset_span
-from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import worked
-from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -5,17 +5,17 @@ from typing import NamedTuple
 from ha_report.diagnosis.rules.fencing.fence_device_failures import answer_of, has_answer, type_for_tests
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
-from ha_report.incident.configuration_lookups import agent_of, agent_type
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
 from ha_report.incident.facts.episodes import failure_of_fencing
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.fence_devices import device_for, has_worked, program_of, statements_of
 from ha_report.incident.nodes.fencing import Fencing
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import Trouble
 from ha_report.translation import Phrase
 
 _TIMED_OUT = when_used(r"(?i)timed? ?out|timer expired")
@@ -62,9 +62,9 @@ def _attempt(incident: Incident, fencing: Fencing, device: str | None, broken: t
         *(failure.reason for failure in broken),
         *(each.reason for each in fencing.results if fencing.only_listed),
     ]
-    trouble = troubles.of_fencing(incident, lines, device, writer, fencing.node, reasons)
+    trouble = from_failures.of_fencing(incident, lines, device, writer, fencing.node, reasons)
     if not (has_answer(incident, trouble) or broken or timed_out):
-        trouble = troubles.of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
+        trouble = from_failures.of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
     return DeviceAttempt(fencing, device, answers, broken, trouble, timed_out)
 
 

@@ -8,22 +8,20 @@ from functools import partial
 
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
-from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
-from ha_report.diagnosis.explained_finding import Frame, investigated
-from ha_report.diagnosis.investigation.row_search import row_for
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, until_fenced
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.investigation.symptom_search import row_for
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
-from ha_report.diagnosis.told_facts import fact_parts, until_fenced
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
-from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
-from ha_report.incident.facts.listing import during, of_node
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.facts.all_facts import during, of_node
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
-from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.model.core import Event, OcfRc, Source
 from ha_report.incident.nodes.fence_devices import (
     BOARD_AGENTS,
     FOR_TESTS,
@@ -36,10 +34,12 @@ from ha_report.incident.nodes.fence_devices import (
     words_of_agent,
 )
 from ha_report.incident.nodes.fencing import fencings, worked
-from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.trouble import Trouble
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import Trouble
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
@@ -70,7 +70,7 @@ def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Fin
 
 
 def _broken(incident: Incident, failures: list[Failure]) -> Finding:
-    first, trouble = failures[0], troubles.of_failure(incident, failures[0])
+    first, trouble = failures[0], from_failures.of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
         if first.timed_out
@@ -95,9 +95,9 @@ def _broken(incident: Incident, failures: list[Failure]) -> Finding:
 def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
     """Say whether nothing shows that a device has worked since: neither a start where it failed, nor a fencing."""
     last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
-    later = during(incident, (last_us, END_OF_TIME), Kind.DEVICE_TRIED)
+    later = during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
-    return not has_fenced and any(troubles.of_failure(incident, failure).lasts for failure in failures)
+    return not has_fenced and any(from_failures.of_failure(incident, failure).lasts for failure in failures)
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
@@ -152,7 +152,7 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
 
 def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Iterator[Finding]:
     device, request = _device_of(incident, program), _open_request(incident)
-    trouble, target = troubles.of_fencing(incident, lines, device, node), request and request.node
+    trouble, target = from_failures.of_fencing(incident, lines, device, node), request and request.node
     if not has_answer(incident, trouble):
         return
     what = (
@@ -199,7 +199,7 @@ def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
         sentence = Phrase("These files do not show which operation failed, or whether the device has worked since.")
         yield Part(Aspect.MEANING, sentence)
         return
-    yield from fact_parts(incident, of_node(incident, target, Kind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
+    yield from fact_parts(incident, of_node(incident, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
     yield Part(Aspect.MEANING, Phrase("These files do not show the result of the fencing."))
     yield until_fenced(incident, target)
 
@@ -225,7 +225,7 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
         reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
-        yield _without_access(incident, event, troubles.of_fencing(incident, reports, None, event.node))
+        yield _without_access(incident, event, from_failures.of_fencing(incident, reports, None, event.node))
 
 
 def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Finding:
@@ -286,7 +286,7 @@ def with_explanation(
 ) -> Finding:
     """Return a finding with the explanation of a device's answer; `after` are the steps that follow the repair."""
     which = Phrase("Find out which device it is, and replace DEVICE below with its name:")
-    frame = Frame(title_for, () if trouble.resource else (which, fence_devices_now(incident)), tuple(after))
+    frame = FindingFrame(title_for, () if trouble.resource else (which, fence_devices_now(incident)), tuple(after))
     return investigated(incident, draft, trouble, frame)
 
 

@@ -16,17 +16,17 @@ from ha_report.diagnosis.advice import (
     units,
     watch,
 )
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.told_facts import fact_parts
-from ha_report.incident.configuration_lookups import agent_of, agent_type
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
 from ha_report.incident.facts.episodes import boot_from, fact_of_boot, fencing_told_by
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, worked
+from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

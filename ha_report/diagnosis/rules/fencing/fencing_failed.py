@@ -13,8 +13,9 @@ from ha_report.diagnosis.advice import (
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.rule import OPEN_CAUSE, rank_of, rule
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of, until_fenced, with_reason
+from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rank_of, rule
 from ha_report.diagnosis.rules.fencing.device_attempts import DeviceAttempt, device_attempts, given_up, stated_reason
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_devices,
@@ -35,9 +36,9 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     repair_handler,
     why_broken,
 )
-from ha_report.diagnosis.told_facts import fact_parts, ids_of, until_fenced, with_reason
-from ha_report.incident.configuration_lookups import agent_of, agent_type, fencing_option
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fencing_option
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.episodes import (
     end_of_wait,
     episodes,
@@ -45,17 +46,16 @@ from ha_report.incident.facts.episodes import (
     failure_of_fencing,
     lasting_absence,
 )
-from ha_report.incident.facts.listing import during
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.history.absences import Onset, absence_at
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import has_worked, program_of
 from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -120,7 +120,7 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
     for answer in fencing.device_lines:
         agents = {agent_type(agent_of(incident, answer.value or "")), *map(program_of, fencing.agent_lines)} - {None}
         if agents and agents.isdisjoint(_MAY_FAIL):
-            tried = during(incident, (answer.time_us or 0, answer.time_us or 0), Kind.DEVICE_TRIED)
+            tried = during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
 
@@ -260,7 +260,7 @@ def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fa
         yield Part(Aspect.CAUSE, why_broken(handler), quotes(incident, [handler]))
     if failed.occurrences == 1:  # else the impact says how often, and when
         yield from fact_parts(incident, [failed], Aspect.IMPACT)
-    if failed.kind is Kind.DEVICE_TRIED:
+    if failed.kind is FactKind.DEVICE_TRIED:
         yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
     elif failed.lasts and attempts[0].device == PASSES_ON:
         yield Part(

@@ -23,12 +23,12 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch,
 )
-from ha_report.diagnosis.build_finding import clean_up, joined
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced
+from ha_report.diagnosis.findings.from_failures import clean_up, joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of, until_fenced
-from ha_report.incident.configuration_lookups import (
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.lookups import (
     configurations,
     is_disabled,
     known_nodes,
@@ -40,12 +40,13 @@ from ha_report.incident.configuration_lookups import (
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.facts.episodes import end_of_wait, fact_of_fencing, lasting_absence
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.history.intentions import DISABLED
+from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, OcfRc, base_name
+from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.model.core import Event, Evidence, OcfRc, base_name
+from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fence_devices import (
     fence_devices,
     fences_by_watchdog,
@@ -54,12 +55,11 @@ from ha_report.incident.nodes.fence_devices import (
     waiting_resources,
 )
 from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import where
-from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import listed, some
-from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

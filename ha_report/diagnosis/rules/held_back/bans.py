@@ -15,7 +15,6 @@ from ha_report.diagnosis.advice import (
     show_scores,
     storage,
 )
-from ha_report.diagnosis.placement_remedies import is_after_failure
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import (
     BANS,
@@ -26,20 +25,27 @@ from ha_report.diagnosis.reason_chain.obstacles import (
     is_stated,
     obstacles,
 )
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.why.remedies import is_after_failure
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import parents_of, properties_of, property_source, serves, states_of
-from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES, MINUS_INFINITY, constraints, holder_names
+from ha_report.incident.cluster_config.constraint_graph import (
+    BY_DRBD,
+    LEFT_BY_MOVES,
+    MINUS_INFINITY,
+    constraints,
+    holder_names,
+)
+from ha_report.incident.cluster_config.lookups import parents_of, properties_of, property_source, serves, states_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source, base_name
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.reasons.pasted import state_of
 from ha_report.placement.reasons.reason import links_of
 from ha_report.times import utc

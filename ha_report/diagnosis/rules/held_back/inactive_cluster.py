@@ -9,14 +9,12 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.reason_chain.origins import missing_votes
-from ha_report.diagnosis.rule import OPEN_CAUSE
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import known_nodes, property_source, serves, stack_facts
+from ha_report.incident.cluster_config.lookups import known_nodes, property_source, serves, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.listing import facts_of
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.finding import Claim, Finding
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import (
     absence_of,
     has_stopped_cluster,
@@ -25,14 +23,16 @@ from ha_report.incident.history.last_state import (
     stopped_everywhere,
 )
 from ha_report.incident.history.model import Membership, NodePeriod
-from ha_report.incident.history.present import outside_cluster
+from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed, some
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -58,7 +58,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         resource=down[0] if down else None,
         claim=Claim(
             resources=tuple(down),
-            facts=tuple(fact.id for fact in facts_of(incident, Kind.ABSENT, Kind.DOWN) if fact.lasts),
+            facts=tuple(fact.id for fact in facts_of(incident, FactKind.ABSENT, FactKind.DOWN) if fact.lasts),
         ),
         time=utc(max(times, default=None)),
         evidence=quotes(incident, (end.source for end in ends.values())),
@@ -219,11 +219,11 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         ),
         node=standby[0],
     )
-    stated = (*_lasting_ids(incident, Kind.STANDBY, standby), *_lasting_ids(incident, Kind.ABSENT, away))
+    stated = (*_lasting_ids(incident, FactKind.STANDBY, standby), *_lasting_ids(incident, FactKind.ABSENT, away))
     yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside), stated=stated))
 
 
-def _lasting_ids(incident: Incident, kind: Kind, nodes: Sequence[str]) -> list[str]:
+def _lasting_ids(incident: Incident, kind: FactKind, nodes: Sequence[str]) -> list[str]:
     return [fact.id for fact in facts_of(incident, kind) if fact.lasts and fact.node in nodes]
 
 

@@ -14,7 +14,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import (
     banned_by_failures,
     drbd_fence_constraints,
@@ -29,7 +29,7 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     stopped_on_all_nodes,
     without_quorum,
 )
-from ha_report.diagnosis.rules.held_back.left_out_resources import (
+from ha_report.diagnosis.rules.held_back.missing_resources import (
     left_out_resources,
     lost_with_configuration,
     missing_replicas,
@@ -44,23 +44,23 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_nodes, unpromotable_replicas
-from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.constraints import Tie, constraints_on
+from ha_report.incident.cluster_config.constraint_graph import Tie, constraints_on
+from ha_report.incident.cluster_config.lookups import serves
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Claim, Depth, Finding, Topic
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
-from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, base_name
+from ha_report.incident.lines.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.incident.model.core import Evidence, base_name
+from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
 from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed, some
-from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
+from ha_report.incident.wording.phrases import listed, some
+from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.moments import latest
 from ha_report.placement.reasons.pasted import not_listed
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.times import utc

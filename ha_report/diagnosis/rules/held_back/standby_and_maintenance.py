@@ -8,18 +8,18 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
-from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of, property_source
+from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.listing import of_node
-from ha_report.incident.facts.model import Kind
-from ha_report.incident.finding import Claim, Finding
+from ha_report.incident.facts.all_facts import of_node
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source
-from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed, some
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.configuration import Configuration
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.nodes.unmonitored_services import DeadService, dead_services
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.incident.wording.statements import holds
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -33,7 +33,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
 
 
 def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
-    facts = [fact for fact in of_node(incident, node, Kind.STANDBY) if fact.lasts]
+    facts = [fact for fact in of_node(incident, node, FactKind.STANDBY) if fact.lasts]
     statement = holds(facts) if facts else None
     state = statement.text if statement else Phrase("{node} is in standby", node=node)
     return Finding(

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from ha_report.diagnosis.advice import watch
-from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
+from ha_report.incident.cluster_config.lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence
-from ha_report.incident.phrases import listed, some
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

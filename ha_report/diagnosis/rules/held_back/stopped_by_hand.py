@@ -12,15 +12,15 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import FALSE, configurations, parents_of, resource_of, states_of
+from ha_report.incident.cluster_config.lookups import FALSE, configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model import RUNNING, Evidence, ResourceState, base_name
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import RUNNING, Evidence, ResourceState, base_name
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")

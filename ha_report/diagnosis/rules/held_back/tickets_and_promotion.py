@@ -11,9 +11,7 @@ from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import configurations, is_promotable, parents_of, primitives_in
-from ha_report.incident.constraints import (
+from ha_report.incident.cluster_config.constraint_graph import (
     BY_DRBD,
     MINUS_INFINITY,
     constraints,
@@ -22,15 +20,17 @@ from ha_report.incident.constraints import (
     is_of_promotion,
     ties,
 )
+from ha_report.incident.cluster_config.lookups import configurations, is_promotable, parents_of, primitives_in
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, base_name
+from ha_report.incident.lines.status_lines import unclean_nodes
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
 from ha_report.incident.nodes.partitions import needs_quorum
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import unclean_nodes
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed
 from ha_report.translation import Phrase

@@ -6,13 +6,13 @@ from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
 from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
-from ha_report.incident.configuration_lookups import properties_of
-from ha_report.incident.finding import Claim, Finding
+from ha_report.incident.cluster_config.lookups import properties_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, base_name
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.core import PROMOTED, base_name
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.moments import latest
+from ha_report.placement.cib_at_time import latest
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 

@@ -4,28 +4,28 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.diagnosis.explained_finding import Frame, also_relevant, investigated
+from ha_report.diagnosis.claims.subjects import is_unanswered
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, also_relevant, investigated
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.investigation.headlines import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
-from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.rules.messages.lone_reports import meaning_of
-from ha_report.diagnosis.subjects import is_unanswered
+from ha_report.diagnosis.investigation.symptom_search import row_without_context
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.messages.standalone_messages import meaning_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
-from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.history.overtaken import end_of_set_up, has_worked, is_of_set_up, is_overtaken
+from ha_report.incident.history.later_recovery import end_of_set_up, has_worked, is_of_set_up, is_overtaken
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model import Event, Evidence, Source, base_name
-from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
+from ha_report.incident.model.core import Event, Evidence, Source, base_name
+from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.reported_failures import events_with_results
-from ha_report.incident.phrases import clean, listed
-from ha_report.incident.trouble import Trouble, TroubleKind
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.incident.wording.phrases import clean, listed
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.times import utc
@@ -266,7 +266,7 @@ def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -
     """Return the finding on an error that a row of an agent knows, though no failed operation is known."""
     draft = Finding(confidence="likely", node=line.node, evidence=quotes(incident, [line.source]))
     writer = _writer(line, Phrase("A service"))
-    frame = Frame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
+    frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     return investigated(
         incident, draft, Trouble(TroubleKind.MESSAGE, None, line.node), frame, found._replace(agent_known=False)
     )

@@ -8,14 +8,14 @@ then keep resources away from the node.
 from collections.abc import Collection, Iterator
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
-from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_failures import joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
-from ha_report.diagnosis.rule import OPEN_CAUSE
-from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     distinct_events,
@@ -23,9 +23,9 @@ from ha_report.incident.event_lookups import (
     logged_during,
     quotes,
 )
+from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.episodes import episodes_during
-from ha_report.incident.facts.listing import facts_of
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import (
     Silence,
     is_part_of_departure,
@@ -34,14 +34,14 @@ from ha_report.incident.facts.network_episodes import (
     outages_from,
     plans_to_leave,
 )
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.overtaken import is_overtaken
+from ha_report.incident.history.later_recovery import is_overtaken
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.nodes.members_left import label_of, name_of, node_names
-from ha_report.incident.phrases import listed, some
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.membership_changes import label_of, name_of, node_names
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -57,7 +57,9 @@ def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding
     isolated = list(_without_rings(incident))
     yield from isolated
     links = (
-        fact for fact in facts_of(incident, Kind.LINK_DOWN) if fact.id not in claimed and (fact.others or not isolated)
+        fact
+        for fact in facts_of(incident, FactKind.LINK_DOWN)
+        if fact.id not in claimed and (fact.others or not isolated)
     )
     down = grouped((link for link in links if not _is_explained(incident, link)), lambda link: link.detail)
     silences = list(last_silences(incident))

@@ -6,16 +6,16 @@ corosync logs nothing of these faults: it only receives no packets.  Source: cor
 from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
-from ha_report.diagnosis.rule import rule
-from ha_report.incident.configuration import ClosedFirewall, StackFacts
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.configuration import ClosedFirewall, StackFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
-from ha_report.incident.nodes.separated_nodes import separated_nodes
-from ha_report.incident.phrases import listed
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 

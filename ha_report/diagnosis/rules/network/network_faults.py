@@ -8,20 +8,20 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import look_at_stall, second_link
-from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, deciding_timeout
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
-from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
-from ha_report.incident.configuration_lookups import property_source, serves
+from ha_report.incident.cluster_config.lookups import property_source, serves
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.facts.all_facts import of_resource
 from ha_report.incident.facts.episodes import episodes
-from ha_report.incident.facts.listing import of_resource
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import (
     fact_of_partition,
     links_of_node,
@@ -30,18 +30,18 @@ from ha_report.incident.facts.network_episodes import (
     plans_to_leave,
 )
 from ha_report.incident.facts.of_cluster import split_facts
-from ha_report.incident.finding import Claim, Finding, Topic
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split, separated_nodes
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.separated_nodes import both_run_resources, is_split, separated_nodes
 from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, paused, stall_of
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.results.finding import Claim, Finding, Topic
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -167,7 +167,7 @@ def _unreachable(incident: Incident) -> Iterator[Finding]:
 def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
     stopped = [resource for resource in stopped_everywhere(incident) if serves(incident, resource)]
-    outages = (fact for resource in stopped for fact in of_resource(incident, resource, Kind.DOWN) if fact.lasts)
+    outages = (fact for resource in stopped for fact in of_resource(incident, resource, FactKind.DOWN) if fact.lasts)
     return Finding(
         severity="error" if stopped else "warning",
         confidence="likely",

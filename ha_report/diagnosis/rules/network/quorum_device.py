@@ -7,12 +7,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.configuration_lookups import stack_facts
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
 
 

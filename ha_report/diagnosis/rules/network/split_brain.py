@@ -20,11 +20,11 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
-from ha_report.incident.addresses import ADDRESS_AGENTS
-from ha_report.incident.configuration_lookups import (
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
+from ha_report.incident.cluster_config.lookups import (
     agent_of,
     agent_type,
     multi_node_resources,
@@ -33,20 +33,15 @@ from ha_report.incident.configuration_lookups import (
     serves,
 )
 from ha_report.incident.event_lookups import distinct_events, quotes
-from ha_report.incident.facts.listing import facts_of, of_resource
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.incident.facts.of_cluster import reunion_us
-from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
-from ha_report.incident.history.stays import doubles_during
+from ha_report.incident.history.run_intervals import doubles_during
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source, base_name
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.node_paths import status_of
-from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
-from ha_report.incident.nodes.separated_nodes import (
+from ha_report.incident.model.core import Event, Source, base_name
+from ha_report.incident.nodes.conflicting_memberships import (
     SeparatedNodes,
     address_in,
     both_run_resources,
@@ -54,8 +49,13 @@ from ha_report.incident.nodes.separated_nodes import (
     lacks_quorum_by_split,
     separated_nodes,
 )
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.node_paths import status_of
+from ha_report.incident.nodes.node_views import last_views
+from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.incident.nodes.stalls import SECOND_MS, milliseconds, paused
-from ha_report.incident.phrases import listed, some
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.incident.wording.phrases import listed, some
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -223,8 +223,8 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
     title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_why_separate(separated))
     states = [
-        *facts_of(incident, Kind.NO_QUORUM),
-        *(fact for name in down for fact in of_resource(incident, name, Kind.DOWN)),
+        *facts_of(incident, FactKind.NO_QUORUM),
+        *(fact for name in down for fact in of_resource(incident, name, FactKind.DOWN)),
     ]
     has_cause = separated.refused or separated.loopbacks
     return Finding(

@@ -8,22 +8,22 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
-from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.told_facts import fact_parts, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, logged_during, quotes
-from ha_report.incident.facts.listing import during
-from ha_report.incident.facts.model import Kind
+from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.nodes.hangs import hangs_among
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -37,7 +37,7 @@ _PLACE = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a
 _PROCESS = when_used(r"\b[Cc]omm: (?P<name>\S+)")
 
 
-class Frame(NamedTuple):
+class KernelStackFrame(NamedTuple):
     """Where in the kernel a process is: the first function of a module in a trace."""
 
     function: str
@@ -89,7 +89,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
     )
 
 
-def _remedy(incident: Incident, node: str, signs: list[Event], frame: Frame | None) -> Iterator[str]:
+def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStackFrame | None) -> Iterator[str]:
     for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent"):
         yield Phrase(
             "First check whether the NFS server {server} is up, and whether {node} can reach it. Once it responds"
@@ -107,7 +107,7 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: Frame | No
         )
 
 
-def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
+def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phrase]:
     """Yield what the machine reports, the likeliest cause first."""
     values = {kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind)) for kind in _SIGNS}
     if values["disk-error"]:
@@ -129,7 +129,7 @@ def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
         yield Phrase("Agents could not even be killed: such processes are blocked in the kernel, usually on disk I/O.")
 
 
-def _waits_in(incident: Incident, signs: list[Event]) -> Frame | None:
+def _waits_in(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
     blocked = [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]
     return _frame(line for event in blocked for line in _trace(incident, event))
@@ -139,9 +139,9 @@ def _trace(incident: Incident, event: Event) -> list[Evidence]:
     return incident.quotes.around(Source(event.file, event.line), 0, _TRACE)
 
 
-def _frame(lines: Iterable[Evidence]) -> Frame | None:
+def _frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
     found = ((line, _FUNCTION.search(line.text)) for line in lines)
-    return next((Frame(match["function"], match["module"], line) for line, match in found if match), None)
+    return next((KernelStackFrame(match["function"], match["module"], line) for line, match in found if match), None)
 
 
 @rule("kernel-bug")
@@ -164,7 +164,9 @@ def _bug(incident: Incident, event: Event) -> Finding:
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
-    earlier = during(incident, (0, event.time_us or 0), Kind.FENCED)[-1:]  # a shared file system then replays a journal
+    earlier = during(incident, (0, event.time_us or 0), FactKind.FENCED)[
+        -1:
+    ]  # a shared file system then replays a journal
     fenced = [fact for fact in earlier if frame and (frame.module or "").startswith(_CLUSTER_MODULES)]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node

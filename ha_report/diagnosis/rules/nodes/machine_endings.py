@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.explained_finding import Frame, investigated
-from ha_report.diagnosis.told_facts import headline
+from ha_report.diagnosis.findings.fact_sentences import headline
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.boot_ends import BootEnd, Ending
-from ha_report.incident.history.present import Outside, outside_cluster
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.incident.history.remaining_effects import Outside, outside_cluster
 from ha_report.incident.incident import Incident
-from ha_report.incident.node_trouble import NodeTrouble
-from ha_report.incident.phrases import listed
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 
@@ -21,7 +21,9 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
     """Return the finding on a shutdown with who asked for it, or with what is known instead."""
     request = trouble.request
     if request and request.reason:
-        return investigated(incident, draft, trouble, Frame(partial(headline, incident, fact), after=draft.remedy))
+        return investigated(
+            incident, draft, trouble, FindingFrame(partial(headline, incident, fact), after=draft.remedy)
+        )
     if request and (request.of_machine or request.job):
         sentence = Phrase.joined([Phrase("These files do not show who asked for it."), request.login or ""])
         return draft._replace(parts=(Part(Aspect.OPEN, sentence),))
@@ -30,7 +32,7 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
 
 def silent_end(incident: Incident, end: BootEnd) -> Part:
     """Return what is known of a machine whose log just ends."""
-    if end.how is Ending.UNKNOWN:
+    if end.how is ShutdownKind.UNKNOWN:
         return Part(Aspect.OPEN, Phrase("These files do not have its last lines before the boot."))
     sentence = Phrase(
         "Its system log ends with no record of a shutdown or a reset, and these files have no crash dump."

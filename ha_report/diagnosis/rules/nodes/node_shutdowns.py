@@ -4,17 +4,17 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import journal, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.machine_endings import with_requester_named
-from ha_report.diagnosis.told_facts import headline, ids_of
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode, episodes
-from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
-from ha_report.incident.node_trouble import trouble_of_episode
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -3,23 +3,23 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
+from ha_report.diagnosis.findings.fact_sentences import ids_of, until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE
-from ha_report.diagnosis.told_facts import ids_of, until_fenced
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import lasting_absence
-from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.present import outside_cluster
+from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, NodeState, Snapshot
+from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.model.core import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.fence_devices import failed_devices
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.nodes.members_left import other_names
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.nodes.membership_changes import other_names
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

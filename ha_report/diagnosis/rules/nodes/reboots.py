@@ -5,9 +5,10 @@ from functools import partial
 
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import look_outside, rejoin
-from ha_report.diagnosis.explained_finding import Frame, investigated
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.nodes.machine_endings import (
     loss_headline,
     not_enabled,
@@ -15,25 +16,24 @@ from ha_report.diagnosis.rules.nodes.machine_endings import (
     why_outside,
     with_requester_named,
 )
-from ha_report.diagnosis.told_facts import fact_parts, headline, ids_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.episodes import fact_of_boot
-from ha_report.incident.facts.listing import during
-from ha_report.incident.facts.model import Fact, Kind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_nodes import absent_facts
-from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.boot_ends import BootEnd, Ending, Request, boot_ends
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
-from ha_report.incident.history.present import Outside, outside_cluster, rejoined_after_boot
+from ha_report.incident.history.reboot_causes import BootEnd, Request, ShutdownKind, boot_ends
+from ha_report.incident.history.remaining_effects import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, words_of
-from ha_report.incident.node_trouble import trouble_of_boot
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_boot
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -49,7 +49,7 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
     for end in boot_ends(incident).values():
         before, left = state_before(incident, end.boot.node, end.boot.time_us), end.departure
         was_member = before is not None and (before not in AWAY or before == Membership.CUT_OFF)
-        has_cause = end.how in (Ending.PANIC, Ending.WATCHDOG)
+        has_cause = end.how in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG)
         if left is None and end.request:
             yield from [_requested(incident, end)] if before else ()
         elif left is None and (has_cause or (was_member and not _was_fenced(incident, end))):
@@ -60,21 +60,23 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
 
 def _was_fenced(incident: Incident, end: BootEnd) -> bool:
     """Say whether a machine was fenced between its last line and its boot."""
-    results = during(incident, (end.time_us, end.boot.time_us), Kind.FENCED, Kind.DEVICE_TRIED)
-    return end.how is Ending.FENCING or any(fact.node == end.boot.node and fact.how != "failed" for fact in results)
+    results = during(incident, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
+    return end.how is ShutdownKind.FENCING or any(
+        fact.node == end.boot.node and fact.how != "failed" for fact in results
+    )
 
 
 def _first_fact(incident: Incident, end: BootEnd) -> Fact:
     """Return the absence that began when the machine went down; the boot, if the node had left the cluster before."""
     absence = absence_at(incident, end.boot.node, end.boot.time_us)
     is_first = absence is not None and absence.boots[:1] == (end,)
-    if absence and is_first and absence.onset.value == end.how.value and end.how is not Ending.UNKNOWN:
+    if absence and is_first and absence.onset.value == end.how.value and end.how is not ShutdownKind.UNKNOWN:
         return absent_facts(incident)[absence]
     return fact_of_boot(incident, end.boot)
 
 
 def _title(incident: Incident, fact: Fact, why: str) -> Phrase:
-    if fact.kind is Kind.ABSENT:
+    if fact.kind is FactKind.ABSENT:
         return loss_headline(incident, fact, why)
     return Phrase("{title} after {why}", title=headline(incident, fact), why=why)
 
@@ -85,7 +87,7 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
         severity="notice",
         confidence="certain",
         title=headline(incident, fact)
-        if fact.kind is Kind.ABSENT
+        if fact.kind is FactKind.ABSENT
         else _title(incident, fact, Phrase("a clean shutdown")),
         node=end.boot.node,
         time=utc(end.time_us),
@@ -96,8 +98,8 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
 
 
 def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
-    node, fact, is_logged = end.boot.node, _first_fact(incident, end), end.how is not Ending.UNKNOWN
-    frame = Frame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
+    node, fact, is_logged = end.boot.node, _first_fact(incident, end), end.how is not ShutdownKind.UNKNOWN
+    frame = FindingFrame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
     why = Phrase("it crashed, was reset or lost power") if is_logged else Phrase("it went down as a cluster member")
     draft = Finding(
         severity=severity if is_logged else "warning",

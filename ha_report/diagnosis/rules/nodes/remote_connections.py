@@ -6,15 +6,15 @@ Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: t
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons
-from ha_report.diagnosis.build_finding import clean_up, finding_from, related_failures
+from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.nodes.lost_nodes import departures
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.phrases import listed
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 

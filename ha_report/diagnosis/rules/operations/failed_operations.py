@@ -8,7 +8,8 @@ from functools import partial
 
 from ha_report.diagnosis.advice import look_again, look_closer, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.build_finding import (
+from ha_report.diagnosis.claims.subjects import explained_failures
+from ha_report.diagnosis.findings.from_failures import (
     clean_up,
     cleanups,
     finding_from,
@@ -16,21 +17,20 @@ from ha_report.diagnosis.build_finding import (
     possibly_running,
     related_failures,
 )
-from ha_report.diagnosis.investigation.leads import leads_of
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.investigation.deciding_line import leads_of
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.operations.silent_agents import failed_alike, meaning_of, steps_of
-from ha_report.diagnosis.subjects import explained_failures
-from ha_report.incident import troubles
-from ha_report.incident.addresses import is_link_down
-from ha_report.incident.finding import Claim, Depth, Finding
+from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
-from ha_report.incident.operations.failures import failures, is_complete
+from ha_report.incident.operations.folded_failures import failures, is_complete
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import stale_failures
+from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.incident.tolerances import CLOCKS, STOP_AFTER_DEMOTE
+from ha_report.incident.troubles import from_failures
 from ha_report.translation import Phrase
 
 _OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
@@ -245,7 +245,7 @@ def _result(failure: Failure) -> str:
 def _without_line(incident: Incident, failure: Failure) -> str:
     return (
         ""
-        if leads_of(incident, troubles.of_failure(incident, failure))
+        if leads_of(incident, from_failures.of_failure(incident, failure))
         else Phrase("No line in these files shows why.")
     )
 

@@ -4,17 +4,17 @@ from collections.abc import Iterator
 from itertools import takewhile
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.explained_finding import Frame, investigated
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
 from ha_report.incident.operations.haresources import FailedScript, failed_scripts
-from ha_report.incident.trouble import TroubleKind
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import TroubleKind
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -64,10 +64,12 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     )
     if reason.confidence == "certain" or not failed.complaints:
         return draft
-    trouble = troubles.of_reports(
+    trouble = from_failures.of_reports(
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
     )
-    frame = Frame(lambda why: Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=why))
+    frame = FindingFrame(
+        lambda why: Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=why)
+    )
     finding = investigated(incident, draft, trouble, frame)
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 

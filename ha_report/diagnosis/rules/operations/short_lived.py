@@ -7,26 +7,26 @@ from functools import partial
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import look_closer, watch
-from ha_report.diagnosis.build_finding import clean_up, joined
-from ha_report.diagnosis.explained_finding import Frame, investigated
-from ha_report.diagnosis.investigation.leads import leads_of
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.told_facts import ids_of
+from ha_report.diagnosis.findings.fact_sentences import ids_of
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_failures import clean_up, joined
+from ha_report.diagnosis.investigation.deciding_line import leads_of
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
-from ha_report.incident.addresses import is_address
-from ha_report.incident.configuration_lookups import failure_timeout_of
+from ha_report.incident.cluster_config.ip_addresses import is_address
+from ha_report.incident.cluster_config.lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.model.core import Event, OcfRc
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
-from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.tolerances import START_SETTLED
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
@@ -101,7 +101,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
     forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
-    trouble = troubles.of_failure(incident, failures[0])
+    trouble = from_failures.of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
     search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(
@@ -135,5 +135,5 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
         remedy=(*search, *clean_up(incident, failures)),
     )
-    frame = Frame(partial(failure_title, failures), after=clean_up(incident, failures))
+    frame = FindingFrame(partial(failure_title, failures), after=clean_up(incident, failures))
     return investigated(incident, draft, trouble, frame)

@@ -13,22 +13,22 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, storage, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
-from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.addresses import is_address
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.ip_addresses import is_address
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import file_rank, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, OcfRc, base_name
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
-from ha_report.incident.operations.failures import failures, is_complete
+from ha_report.incident.operations.folded_failures import failures, is_complete
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
-from ha_report.incident.phrases import some_of
+from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FAILURES_TOGETHER
+from ha_report.incident.wording.phrases import some_of
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
@@ -166,7 +166,7 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-class Answer(NamedTuple):
+class SilentResultMeaning(NamedTuple):
     """The meaning of an agent's silent answer."""
 
     title: Phrase
@@ -177,7 +177,7 @@ class Answer(NamedTuple):
 
 _PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
 _ANSWERS = {
-    ("apache", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
+    ("apache", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("its status page did not answer as expected"),
         Phrase(
             "The server is running. The agent requests server-status locally, so mod_status must be enabled and the"
@@ -186,13 +186,13 @@ _ANSWERS = {
         _PAGE,
         services.HTTP_STATUS,
     ),
-    ("tomcat", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
+    ("tomcat", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("Tomcat is running, but did not answer at its statusurl"),
         Phrase("It is still starting, is hung, or listens on a different port from the one in statusurl."),
         Phrase("Read its log on the node:"),
         services.TOMCAT_LOG,
     ),
-    ("clvm", "start", OcfRc.NOT_RUNNING): Answer(
+    ("clvm", "start", OcfRc.NOT_RUNNING): SilentResultMeaning(
         Phrase("clvmd exited right after starting"),
         Phrase(
             "It exits immediately if dlm is not running on the node, or if lvm.conf does not have locking_type = 3."
@@ -204,8 +204,8 @@ _ANSWERS = {
 }
 _AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
 # Of any agent: OCF resource agent API, "Exit Status Codes".
-_OF_ANY_AGENT: dict[int, Answer] = {
-    OcfRc.INSUFFICIENT_PRIV: Answer(
+_OF_ANY_AGENT: dict[int, SilentResultMeaning] = {
+    OcfRc.INSUFFICIENT_PRIV: SilentResultMeaning(
         Phrase("insufficient privileges: its agent cannot be executed, or is denied access to something"),
         Phrase(
             "The cluster returns this if the agent's file is not executable. The agent returns it if it cannot use a"
@@ -214,7 +214,7 @@ _OF_ANY_AGENT: dict[int, Answer] = {
         _AGENT_FILES,
         system.ALL_AGENT_FILES,
     ),
-    OcfRc.UNIMPLEMENTED: Answer(
+    OcfRc.UNIMPLEMENTED: SilentResultMeaning(
         Phrase("its agent does not implement this operation"),
         Phrase(
             "The configuration asks for more than the agent can do, such as a promotion, a notification or a live"
@@ -226,7 +226,7 @@ _OF_ANY_AGENT: dict[int, Answer] = {
 }
 
 
-def meaning_of(failure: Failure) -> Answer | None:
+def meaning_of(failure: Failure) -> SilentResultMeaning | None:
     """Return the meaning of a failure without a reason; None if the agent can have several reasons for it.
 
     If no file names the agent, a resource that is called like it, as clones of "clvmd" are, is taken for one of its kind.
@@ -240,7 +240,7 @@ def meaning_of(failure: Failure) -> Answer | None:
     return _OF_ANY_AGENT.get(failure.rc)
 
 
-def steps_of(incident: Incident, failure: Failure, answer: Answer) -> tuple[str, ...]:
+def steps_of(incident: Incident, failure: Failure, answer: SilentResultMeaning) -> tuple[str, ...]:
     """Return how to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
     return answer.look, answer.command.filled(parameters) or answer.command

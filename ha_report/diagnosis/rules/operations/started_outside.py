@@ -3,16 +3,16 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import check, look_again, system, watch
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.addresses import ADDRESS_AGENTS
-from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.operations.found_running import FoundRunning, found_running
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -8,25 +8,25 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
-from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
-from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.operations.silent_agents import failed_alike
 from ha_report.files.safe_regex import when_used
-from ha_report.incident import troubles
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import quotes, results_of
-from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
-from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
-from ha_report.incident.operations.failures import sources_of
+from ha_report.incident.operations.folded_failures import sources_of
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, timeouts_from
 from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.incident.troubles import from_failures
 from ha_report.translation import Phrase
 
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
@@ -55,7 +55,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
-    trouble = troubles.of_failure(incident, first)
+    trouble = from_failures.of_failure(incident, first)
     in_vain = is_stuck(incident, trouble)
     busy = [] if in_vain else logged_for_run(incident, first, "load-high")
     load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))

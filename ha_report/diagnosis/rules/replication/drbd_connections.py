@@ -7,18 +7,18 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.build_finding import clean_up, joined
+from ha_report.diagnosis.findings.from_failures import clean_up, joined
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
-from ha_report.diagnosis.rule import rule
-from ha_report.incident.configuration import DrbdConnection
-from ha_report.incident.configuration_lookups import agent_type, configurations
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model.configuration import DrbdConnection
+from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.operations.failures import sources_of
-from ha_report.incident.phrases import listed
+from ha_report.incident.operations.folded_failures import sources_of
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _BEHIND = ("Outdated", "Inconsistent")

@@ -9,15 +9,15 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import storage
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections
-from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.configuration import DrbdConnection
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
-from ha_report.incident.phrases import listed
+from ha_report.incident.model.configuration import DrbdConnection
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -8,16 +8,16 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import sap, watch_attributes
-from ha_report.diagnosis.build_finding import finding_from, related_failures
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.core import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
-from ha_report.incident.phrases import listed
-from ha_report.incident.status_lines import line_of
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")

@@ -2,17 +2,17 @@
 
 from collections.abc import Callable, Iterator, Sequence
 
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import VersionFacts
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, OcfRc
+from ha_report.incident.model.configuration import VersionFacts
+from ha_report.incident.model.core import Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.knowledge import base
 from ha_report.knowledge.affected_versions import (
     affected_range,

@@ -4,15 +4,15 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
-from ha_report.incident.nodes.members_left import other_names
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed, plural
+from ha_report.incident.model.core import NOT_IN_BUNDLE, Event, InputFile
+from ha_report.incident.nodes.membership_changes import other_names
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import LOG_LAG
+from ha_report.incident.wording.phrases import clock, listed, plural
 from ha_report.numerals import whole_number
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -4,19 +4,19 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.checks.run import faults_of, in_words
-from ha_report.diagnosis.checks.verdicts import Fault
-from ha_report.diagnosis.investigation.leads import has_given_up
-from ha_report.diagnosis.rule import rule
-from ha_report.incident import troubles
-from ha_report.incident.check_result import CheckResult, Level
-from ha_report.incident.configuration_lookups import configurations, primitives_in
-from ha_report.incident.finding import Depth, Finding, Topic
+from ha_report.diagnosis.checks.verdicts import Violation
+from ha_report.diagnosis.investigation.deciding_line import has_given_up
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.lookups import configurations, primitives_in
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import TIMED_OUT, base_name
+from ha_report.incident.model.core import TIMED_OUT, base_name
+from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.check_result import CheckLevel, CheckResult
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.troubles import from_failures
 
 # Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
 _ALWAYS = (
@@ -63,10 +63,10 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
     late -= {  # more time would not have helped these
         (failure.resource, failure.operation)
         for failure in failures(incident)
-        if failure.timed_out and has_given_up(incident, troubles.of_failure(incident, failure))
+        if failure.timed_out and has_given_up(incident, from_failures.of_failure(incident, failure))
     }
 
-    def bears(fault: Fault) -> bool:
+    def bears(fault: Violation) -> bool:
         if "operation" in fault.words:
             return (fault.resource, fault.words["operation"]) in late
         return not failed.isdisjoint(primitives_in(incident, fault.resource or ""))
@@ -78,7 +78,7 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
 
 def _finding(result: CheckResult) -> Finding:
     return Finding(
-        severity="notice" if result.level == Level.ADVICE else "warning",
+        severity="notice" if result.level == CheckLevel.ADVICE else "warning",
         confidence="certain",
         title=result.sentence,
         cause=result.why,

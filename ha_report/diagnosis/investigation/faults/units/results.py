@@ -6,7 +6,7 @@ Sources: src/core/service.c, unit.c and job.c of systemd 219 to 256; mm/oom_kill
 import re
 
 from ha_report.diagnosis.advice import set_timeout, system, units
-from ha_report.diagnosis.investigation.before import job_before
+from ha_report.diagnosis.investigation.deciding_line import has_given_up
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     OF_RUN,
@@ -15,8 +15,8 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     is_drop_in,
     is_set_by_command,
 )
-from ha_report.diagnosis.investigation.leads import has_given_up
-from ha_report.incident.configuration_lookups import resource_of
+from ha_report.diagnosis.investigation.preceding_events import job_before
+from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.tolerances import UNIT_EXITS_AT_ONCE
 from ha_report.translation import Phrase
 

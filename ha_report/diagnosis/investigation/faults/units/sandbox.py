@@ -11,12 +11,12 @@ from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.investigation.error_classes import words_of_class
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, is_on
-from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import first_missing, mount_of
 from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in
-from ha_report.incident.system_facts import UnitSetting
+from ha_report.incident.results.finding import Aspect, Part
 from ha_report.translation import Phrase
 
 _SYSTEM, _HOMES, _OF_KERNEL = ("/usr", "/boot", "/efi"), ("/home", "/root", "/run/user"), ("/dev", "/proc", "/sys")

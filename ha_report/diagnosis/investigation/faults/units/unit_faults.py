@@ -4,27 +4,27 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.units import needs, others, results
+from ha_report.diagnosis.investigation.faults.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, journal_of
 from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_name, unit_on
-from ha_report.incident.trouble import Period
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
 # These look at the node as it is now, so they say nothing of a trouble that is over.
-_OF_THE_NODE = (needs.environment_file, needs.failed_step, needs.skipped)
+_OF_THE_NODE = (prerequisites.environment_file, prerequisites.failed_step, prerequisites.skipped)
 _OF_THE_RUN = (
     results.out_of_memory,
-    others.failed_dependency,
-    others.cancelled,
+    outside_influences.failed_dependency,
+    outside_influences.cancelled,
     results.time_limit,
     results.not_ready,
     results.slow_stop,
-    others.stopped_by_systemd,
+    outside_influences.stopped_by_systemd,
     results.start_limit,
     results.failed_command,
     results.ended_at_once,
-    others.still_queued,
+    outside_influences.still_queued,
 )
 
 
@@ -34,7 +34,7 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
     faults: list[Fault | None] = []
     if trouble.lasts is not False and trouble.operation != "stop":
         faults += [find(case) for find in _OF_THE_NODE]
-        faults += [] if case.said(r"^Start(?:ing|ed) ") else [needs.refused(case)]
+        faults += [] if case.said(r"^Start(?:ing|ed) ") else [prerequisites.refused(case)]
     faults += [*(find(case) for find in _OF_THE_RUN), *sandbox_faults(case)]
     faults += [] if any(faults) else [results.signalled(case)]
     for fault in filter(None, faults):
@@ -44,7 +44,7 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _with_restarts(case: UnitInquiry, fault: Fault) -> Fault:
-    restarts = others.restarted_by_systemd(case) if case.node == case.inquiry.trouble.node else None
+    restarts = outside_influences.restarted_by_systemd(case) if case.node == case.inquiry.trouble.node else None
     return fault._replace(parts=(*fault.parts, *restarts.parts)) if restarts else fault
 
 
@@ -52,13 +52,13 @@ def unit_differences(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield what is unusual about the unit on this node, although no message points to it."""
     if inquiry.node == inquiry.trouble.node:
         case = _case(inquiry)
-        yield from others.unlike_peer(case)
-        yield from filter(None, [others.restarted_by_systemd(case)])
+        yield from outside_influences.unlike_peer(case)
+        yield from filter(None, [outside_influences.restarted_by_systemd(case)])
 
 
 def unit_obstacles(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield what is certain to make the start of a unit fail, by the facts of its node alone."""
-    return needs.obstacles(_case(inquiry))
+    return prerequisites.obstacles(_case(inquiry))
 
 
 def _case(inquiry: Inquiry) -> UnitInquiry:
@@ -73,7 +73,7 @@ def _case(inquiry: Inquiry) -> UnitInquiry:
     case = case._replace(unit=unit._replace(lines=tuple(lines)))
     if trouble.period is None or trouble.node is None:
         return case
-    journal = journal_of(incident, trouble.node, Period(trouble.period.begin_us, trouble.period.end_us + SECOND))
+    journal = journal_of(incident, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND))
     # Before version 250, systemd names only the description in its messages on jobs; Pacemaker sets that.
     description = re.escape(trouble.agent_type or "")
     about = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")
@@ -86,4 +86,4 @@ def _case(inquiry: Inquiry) -> UnitInquiry:
 def _is_step(words: str, case: UnitInquiry) -> bool:
     """Say whether a message of systemd 219, which names no unit in it, is on a program of this one."""
     match = re.match(r"Failed at step \w+ spawning (\S+):", words)
-    return match is not None and any(match[1] in command.value for command in case.unit.all(*needs.COMMANDS))
+    return match is not None and any(match[1] in command.value for command in case.unit.all(*prerequisites.COMMANDS))

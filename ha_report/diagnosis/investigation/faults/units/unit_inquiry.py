@@ -6,21 +6,21 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.leads import leads_of
-from ha_report.diagnosis.investigation.statements import Origin
-from ha_report.incident.finding import Part
-from ha_report.incident.history.stays import stays_of
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin
+from ha_report.incident.history.run_intervals import stays_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import hosts_near, lines_between
-from ha_report.incident.model import Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
-from ha_report.incident.system_facts import UnitSetting
+from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import UNIT_WORKED
-from ha_report.incident.trouble import Period
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -50,7 +50,7 @@ class JournalLine(NamedTuple):
 
 
 @per_incident
-def journal_of(incident: Incident, node: str, period: Period) -> tuple[JournalLine, ...]:
+def journal_of(incident: Incident, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
     """Return the lines of a period in order, each once."""
     found: dict[tuple[int, str, str], JournalLine] = {}
     hosts = hosts_near(incident, node, period)
@@ -81,7 +81,7 @@ class UnitInquiry(NamedTuple):
     def messages(self) -> tuple[Message, ...]:
         """What the service itself complained of."""
         leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
-        own = (classified(line.words) for line in leads if line.origin is Origin.SERVICE)
+        own = (classified(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
         found = dict.fromkeys((*self.inquiry.messages, *own))
         return tuple(each for each in found if not each.words.startswith(self.unit.name) and " " in each.words)
 

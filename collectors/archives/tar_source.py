@@ -1,0 +1,63 @@
+"""Reads the decompressed bytes of an archive, up to damage or a limit."""
+
+from typing import BinaryIO
+
+from collectors.archives.limits import UnpackLimits
+from ha_report.files.compression import DAMAGE, DecompressedStream, decompressed
+from ha_report.files.read_ahead import ReadAhead
+
+HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
+CUT_OFF = "the archive has no end marker, so it is truncated"
+
+
+class Stop(Exception):  # no error: the limits end the reading here
+    """Says why reading the archive ends here."""
+
+
+class TarSource:
+    """The bytes of the tar inside the compression, up to damage or a limit."""
+
+    def __init__(self, file: BinaryIO, limits: UnpackLimits, ahead: ReadAhead | None = None) -> None:
+        self.file = file
+        self.limits = limits
+        self.stream = ahead or decompressed(file)
+        self.position = 0  # in the tar
+        self.header_limit = HEADER_BYTES  # a header must end before this position
+        self.holes = 0  # bytes of sparse files that are not in the tar
+        self.defect: str | None = None
+
+    def read(self, size: int) -> bytes:
+        """Return up to `size` bytes; none at the end, or at a defect."""
+        if self.defect:
+            raise Stop(self.defect)  # else tarfile would loop until the position that a crafted size gives
+        try:
+            # read1 gives what was unpacked before a defect; read would throw it away.
+            data = self.stream.read1(size)
+        except DAMAGE as error:
+            self.defect = str(error)
+            return b""
+        if not data:
+            self.defect = CUT_OFF  # tarfile reads no further than to the mark
+        self.position += len(data)
+        if self.position > self.header_limit:
+            raise Stop(f"a header is longer than {HEADER_BYTES} bytes")
+        if why := self.excess(0):
+            raise Stop(why)
+        return data
+
+    def close(self) -> None:
+        """Close the decompressor, which may have threads."""
+        self.stream.close()
+
+    def packed(self) -> int:
+        """Return how many compressed bytes were read."""
+        return self.stream.packed() if isinstance(self.stream, DecompressedStream | ReadAhead) else self.file.tell()
+
+    def excess(self, more: int) -> str | None:
+        """Return why `more` bytes are too many for this archive, or None if they are not."""
+        unpacked = self.position + self.holes + more
+        if unpacked > self.limits.total_bytes:
+            return f"the archive unpacks to more than {self.limits.total_bytes} bytes, see --unpack-limit"
+        if unpacked > max(self.limits.ratio_from_bytes, self.packed() * self.limits.ratio):
+            return f"the archive unpacks to more than {self.limits.ratio} times its size, see --unpack-limit"
+        return None

@@ -1,0 +1,146 @@
+"""Finds out which nodes a cluster has, from the files and tools of one of them.
+
+Sources, most certain first: crm_node -l (Pacemaker's own list), the CIB (live or as it was
+archived), corosync.conf(5) nodelist, cluster.conf(5) of CMAN, ha.cf(5) `node`, and Heartbeat's hostcache.
+"""
+
+import ipaddress
+import re
+from collections.abc import Callable, Iterable, Mapping
+from typing import NamedTuple
+
+from collectors import other_machines
+from collectors.node import ssh, stream
+from collectors.node.conversation import Conversation
+from collectors.node.program import discovery
+from ha_report.errors import UserError
+
+LONGEST_BYTES = 64 << 20  # of a file that lists the nodes
+
+
+class ClusterNodes(NamedTuple):
+    """The nodes of a cluster, and the file that lists them."""
+
+    members: tuple[str, ...]
+    told_by: str | None
+    asked: str  # the uname of the node that answered
+    name: str | None = None
+    remote: Mapping[str, str] = {}  # the addresses of remote and guest nodes, by their names
+    hints: tuple[str, ...] = ()  # on further machines that can be gathered
+
+    @property
+    def nodes(self) -> tuple[str, ...]:
+        """The members, and the remote and guest nodes."""
+        return unique([*self.members, *self.remote])
+
+    @property
+    def is_member(self) -> bool:
+        """Whether the machine that answered is in the cluster: a package may bring a sample of corosync.conf.
+
+        An address is taken for its own unless it is one that every machine has.
+        """
+        if self.told_by not in CONFIGURATION:
+            return bool(self.nodes)
+        host = self.asked.partition(".")[0]
+        return any(node.partition(".")[0] == host or _is_address(node) for node in self.nodes)
+
+
+def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], None] = lambda _: None) -> ClusterNodes:
+    """Return the cluster of `node`, None for that of this machine; raises UserError if it cannot be asked."""
+    texts = dict.fromkeys([*READERS, "booth.conf"], "")
+
+    def receive(arrival: stream.Arrival) -> None:
+        if arrival.kind == "out" and arrival.name in texts:
+            texts[arrival.name] = arrival.read(LONGEST_BYTES).decode("utf-8", "replace")
+
+    talk = Conversation(access, node, receive, tell_wait)
+    problem = talk.run(discovery())
+    if problem or not talk.greeting:
+        raise UserError(
+            f"{node or 'This machine'} could not list the cluster's nodes: {problem}.\nOr name them with -n."
+        )
+    return _cluster(texts, talk.greeting.node)
+
+
+def _cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
+    found = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
+    told_by, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
+    cluster = ClusterNodes(nodes, told_by, asked, _name(texts), other_machines.remote_nodes(texts["cib.xml"]))
+    hints = other_machines.hints(cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"])
+    return cluster._replace(hints=tuple(hints))
+
+
+def _name(texts: dict[str, str]) -> str | None:
+    found = (
+        re.search(r'name="cluster-name"[^>]*\bvalue="([^"]+)"', texts["cib.xml"])
+        or re.search(r"^\s*cluster_name:\s*(\S+)", texts["corosync.conf"], re.MULTILINE)
+        or re.search(r'<cluster\s[^>]*\bname="([^"]+)"', texts["cluster.conf"])
+    )
+    return found[1] if found else None
+
+
+def unique(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the names in their order, each once."""
+    return tuple(dict.fromkeys(names))
+
+
+def of_crm_node(text: str) -> list[str]:
+    """Return the nodes in the output of crm_node -l: "ID NAME STATE", in Pacemaker 1.0 "ID NAME".
+
+    A node of which no state is known has a blank in its place.
+    """
+    return re.findall(r"^\d+ (\S+)(?: \S*)?$", text, re.MULTILINE)
+
+
+def of_cib(text: str) -> list[str]:
+    """Return the cluster nodes of a CIB, without remote nodes."""
+    return _values(text, "node", "uname", r'(?!.*type="remote")')
+
+
+def _values(text: str, element: str, attribute: str, condition: str) -> list[str]:
+    """Return an attribute of those elements whose attributes match the expression `condition`."""
+    tags = (tag for tag in re.findall(rf"<{element}\b([^>]*)>", text) if re.match(condition, tag, re.DOTALL))
+    return [found[1] for tag in tags if (found := re.search(rf'\b{attribute}="([^"]+)"', tag))]
+
+
+def of_corosync(text: str) -> list[str]:
+    """Return the nodes of corosync.conf: by name, or else by the address of their first ring."""
+    nodes = re.findall(r"\bnode\s*\{([^}]*)\}", text)
+    found = (
+        re.search(r"^\s*name:\s*(\S+)", node, re.MULTILINE) or re.search(r"^\s*ring0_addr:\s*(\S+)", node, re.MULTILINE)
+        for node in nodes
+    )
+    return [match[1] for match in found if match]
+
+
+def of_cman(text: str) -> list[str]:
+    """Return the nodes of CMAN's cluster.conf."""
+    return re.findall(r"""<clusternode\b[^>]*?\bname=["']([^"'>]+)""", text)
+
+
+def of_ha_cf(text: str) -> list[str]:
+    """Return the nodes of ha.cf: lines such as `node a b`."""
+    return [name for line in re.findall(r"^node\s+([^#\n]*)", text, re.MULTILINE) for name in line.split()]
+
+
+def of_hostcache(text: str) -> list[str]:
+    r"""Return the nodes of Heartbeat's hostcache: "NAME\tUUID\tWEIGHT"."""
+    return re.findall(r"^(\S+)\s+[0-9a-f]{8}-", text, re.MULTILINE)
+
+
+def _is_address(node: str) -> bool:
+    try:
+        return not ipaddress.ip_address(node).is_loopback
+    except ValueError:
+        return False
+
+
+CONFIGURATION = ("corosync.conf", "cluster.conf", "ha.cf")  # written by hand, or by a package
+READERS = {
+    "crm_node.txt": of_crm_node,
+    "cib.xml": of_cib,
+    "corosync.conf": of_corosync,
+    "cluster.conf": of_cman,
+    "ha.cf": of_ha_cf,
+    "hostcache": of_hostcache,
+}

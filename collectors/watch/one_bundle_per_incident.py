@@ -1,0 +1,46 @@
+"""Decides whether a failure begins an incident, so that each incident gets one bundle; and keeps the last bundles."""
+
+import fcntl
+import json
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+
+from ha_report.files.bundle_format import is_bundle
+
+FOLLOWS_S = 600  # what fails so soon after the beginning of an incident belongs to it
+KNOWN_S = 24 * 3600  # what failed within this time fails again, which is no new incident
+
+
+def begins_incident(state: Path, failure: str, now_s: float) -> bool:
+    """Return whether a failure begins an incident, and remember it in the file `state`."""
+    with state.open("a+", encoding="utf-8") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)  # several fail at the same time
+        file.seek(0)
+        incident_s, failures = _remembered(file.read())
+        known = {name: time_s for name, time_s in failures.items() if now_s - time_s < KNOWN_S}
+        begins = failure not in known and not 0 <= now_s - incident_s < FOLLOWS_S
+        known[failure] = now_s
+        file.seek(0)
+        file.truncate()
+        json.dump([now_s if begins else incident_s, known], file)
+    return begins
+
+
+def _remembered(text: str) -> tuple[float, dict[str, float]]:
+    try:
+        incident_s, failures = json.loads(text)
+        return float(incident_s), {str(name): float(time_s) for name, time_s in failures.items()}
+    except (ValueError, TypeError, AttributeError):
+        return 0.0, {}
+
+
+def bundles_in(folder: Path) -> Sequence[Path]:
+    """Return the bundles in a folder, the oldest first: they are named after their time."""
+    return sorted(path for path in folder.iterdir() if path.is_dir() and is_bundle(path)) if folder.is_dir() else []
+
+
+def remove_oldest(folder: Path, keep: int) -> None:
+    """Remove all bundles in a folder but the last `keep`."""
+    for path in bundles_in(folder)[:-keep]:
+        shutil.rmtree(path, ignore_errors=True)

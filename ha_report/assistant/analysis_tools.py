@@ -1,0 +1,79 @@
+"""The tools `report`, `facts` and `audit`: what the analysis says, masked with all that the bundle teaches."""
+
+from ha_report.assistant.answers import LONG_LINE, cut, paged, paged_text, unknown
+from ha_report.assistant.line_times import overlaps
+from ha_report.assistant.open_bundle import OpenBundle
+from ha_report.audit.audit import audit_of
+from ha_report.incident.cluster_config.lookups import configurations
+from ha_report.incident.incident import Window
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.model.core import base_name
+from ha_report.incident.wording.statements import WordedFact, all_facts
+from ha_report.reporting import report_on
+from reports.audit import terminal
+from reports.markdown import ticket
+from reports.terminal import brief_view
+from reports.terminal.style import Terminal
+from reports.text.local_times import in_zone
+
+WIDE = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
+_MOST_CITED = 3  # lines for one fact
+
+
+def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
+    """Return the text of report.md or of `show --brief`, and what could not be read."""
+    whole = report_on(bundle.incident, bundle.mask).report
+    text = "\n".join(brief_view.lines(whole, Terminal())) if brief else ticket.render(whole)
+    text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
+    return paged_text(f"The report, made by rules. {bundle.coverage}", text, skip)
+
+
+def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:
+    """Return what `ha-report audit` prints."""
+    result = bundle.mask(audit_of(bundle.incident, [], []))
+    return paged_text("The audit.", "\n".join(terminal.lines(result, WIDE, everything=everything)), skip)
+
+
+def resource_named(bundle: OpenBundle, given: str) -> str:
+    """Return the real name of the resource that an argument means."""
+    incident = bundle.incident
+    names = [row.id for each in configurations(incident) for row in each.resources]
+    names += [base_name(row.id) for row in incident.resources]
+    resources = bundle.shown_names([*names, *(fact.resource for fact, _ in all_facts(incident))])
+    if base_name(given) not in resources:
+        raise unknown("resource", given, resources)
+    return resources[base_name(given)]
+
+
+def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: int) -> str:
+    """Return the facts about a resource and a node, each of which may be empty, that reach into a period."""
+    incident, chosen = bundle.incident, list(all_facts(bundle.incident))
+    if resource:
+        names = _with_members(bundle, resource_named(bundle, resource))
+        chosen = [row for row in chosen if row.fact.resource in names]
+    if node:
+        real = bundle.nodes[bundle.node(node)]
+        chosen = [row for row in chosen if real in (row.fact.node, *row.fact.others, *sum(row.fact.sides, ()))]
+    chosen = [row for row in chosen if overlaps(row.fact.span, period)]
+    shown = in_zone(bundle.mask(in_original_lines(tuple(chosen), incident.line_maps)), incident.zone)
+    heading = f"{len(shown):,} facts, in order of time. {bundle.coverage}"
+    return paged(heading, [_row(bundle, row) for row in shown], skip, "facts")
+
+
+def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
+    """Return a resource, and those in it if it is a group or a clone."""
+    rows = [row for each in configurations(bundle.incident) for row in each.resources]
+    names = {resource}
+    while more := {child for row in rows if row.id in names for child in row.children} - names:
+        names |= more
+    return names
+
+
+def _row(bundle: OpenBundle, worded: WordedFact) -> str:
+    fact = worded.fact
+    time = "time unknown" if fact.time_us is None else bundle.written(fact.time_us)
+    end_us = fact.end.time_us if fact.end and fact.end != fact.begin else None
+    notes = [f"ended by {bundle.written(end_us)}"] if end_us else []
+    notes += [f"reason: {fact.reason}"] if fact.reason and fact.reason not in worded.text else []
+    notes += [f"{source.file}:{source.line}" for source in fact.sources[:_MOST_CITED]]
+    return cut(f"{time} {fact.kind.value}: {worded.text}" + f" [{'; '.join(notes)}]" * bool(notes), LONG_LINE)

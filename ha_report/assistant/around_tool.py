@@ -1,0 +1,119 @@
+"""The tool `around`: the lines of all logs near a moment, in order of time."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import NamedTuple
+
+from ha_report.assistant.answers import BadArgument, cut, fitting, quoted
+from ha_report.assistant.open_bundle import OpenBundle
+from ha_report.assistant.repeats import Repeats
+from ha_report.assistant.text_file import TextFile
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Window
+from ha_report.incident.lines.quotes import is_routine
+from ha_report.knowledge.base import is_harmless
+from ha_report.times import SECOND
+from parsers.logs.line_headers import fields_of
+from parsers.logs.unknown_errors import DAEMONS
+
+MOST_LINES = 50_000  # in the period
+MOST_ALIKE = 3  # lines of a file that differ only in their digits
+_WIDTH = 360  # characters of a line
+_DIGITS = when_used(r"\d+")
+# What Pacemaker says at the level notice about each transition, whatever is in it.
+_BOOKKEEPING = when_used(
+    r"State transition |Calculated transition |Transition \d+ \(Complete=|Initiating \w+ operation |Requesting local execution "
+    r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
+    r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
+)
+_JOB = when_used(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
+# The line with the command says all.
+_SESSION = when_used(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
+
+
+class _Line(NamedTuple):
+    time_us: int
+    place: int  # among all lines, file by file
+    file: TextFile
+    number: int
+    text: str
+
+    @property
+    def row(self) -> str:
+        return f"{self.file.name}:{self.file.cited(self.number)}: {cut(self.text, _WIDTH)}"
+
+
+def around(
+    bundle: OpenBundle,
+    moment_us: int,
+    before_s: int,
+    after_s: int,
+    node: str,
+    name: str,
+    skip: int | None,
+    *,
+    routine: bool,
+) -> str:
+    """Return the lines of a period; if they do not fit and no `skip` is given, those closest to the moment."""
+    period = Window(moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1)
+    found = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MOST_LINES + 1))
+    if len(found) > MOST_LINES:
+        raise BadArgument(f"The period has over {MOST_LINES:,} lines. Give fewer seconds, or a node or file.")
+    lines = sorted(found if routine else _telling(found, moment_us))
+    if skip and skip >= len(lines):
+        raise BadArgument(f"There are only {len(lines):,} lines: give a smaller skip.")
+    if skip is None:
+        closest = sorted(range(len(lines)), key=lambda index: _distance(lines[index], moment_us))
+        skip = min(closest[: fitting(lines[index].row for index in closest)], default=0)
+    end = skip + fitting(line.row for line in lines[skip:])
+    heading = (
+        f"{len(lines):,} lines from {bundle.written(period.begin_us or 0)} to {bundle.written(period.end_us or 0)}."
+    )
+    return quoted(
+        heading if found else f"{heading} {bundle.coverage}",
+        [line.row for line in lines[skip:end]],
+        f"Cut: {skip:,} earlier lines. To get them, repeat the call with skip=0." * (skip > 0),
+        f"Cut: {len(lines) - end:,} later lines. To go on, repeat the call with skip={end}." * (end < len(lines)),
+        f"{len(found) - len(lines):,} routine or repeated lines are left out; routine=true shows them."
+        * (len(found) > len(lines)),
+    )
+
+
+def _distance(line: _Line, moment_us: int) -> int:
+    """Return how far a line is from a moment that is given to the second.  Causes come first, so later lines count as further."""
+    return max(moment_us - line.time_us, 3 * (line.time_us - moment_us - SECOND), 0)
+
+
+def _lines_in(bundle: OpenBundle, files: Sequence[TextFile], period: Window) -> Iterator[_Line]:
+    place = 0
+    for file in files:
+        times = bundle.logs.get(file)
+        if times is None or (file.same_as and file.same_as in files):
+            continue
+        for number in (number for page in times.pages(period) for number in page.numbers):
+            if (time_us := times.of(number)) is not None and period.holds(time_us):
+                place += 1
+                yield _Line(time_us, place, file, number, file.line(number))
+
+
+def _telling(lines: Sequence[_Line], moment_us: int) -> list[_Line]:
+    """Return the lines without routine ones, those that another log of the node has too, and most of those that are alike."""
+    repeats, kept = Repeats(), []
+    for line in lines:
+        fields = fields_of(line.text[: 4 * _WIDTH])
+        message = fields.message.strip()
+        is_copy = repeats.is_repeat(line.file, line.time_us, fields)
+        is_login = (is_routine(line.text) and not _JOB.search(line.text)) or _SESSION.search(line.text)
+        is_chatter = fields.program in DAEMONS and (
+            fields.level in ("info", "debug", "trace") or _BOOKKEEPING.match(message) or is_harmless(message)
+        )
+        if message and not (is_copy or is_chatter or is_login):
+            kept.append((line, _DIGITS.sub("0", fields.message)))
+    alike: Counter[tuple[TextFile, str]] = Counter()
+    telling = []
+    for line, form in sorted(kept, key=lambda pair: _distance(pair[0], moment_us)):
+        alike[line.file, form] += 1
+        if alike[line.file, form] <= MOST_ALIKE:
+            telling.append(line)
+    return telling

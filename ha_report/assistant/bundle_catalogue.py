@@ -1,0 +1,85 @@
+"""The bundles that an assistant may choose from; each is read when it is first asked for, and only then."""
+
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack
+from pathlib import Path
+
+from ha_report.assistant.answers import BadArgument, paged, unknown
+from ha_report.assistant.open_bundle import BundleOptions, OpenBundle, open_bundle
+from ha_report.errors import UserError
+from ha_report.fleet.bundle_sources import bundles_at
+from ha_report.masking.input_paths import short_names, shortener
+from ha_report.reading import name_of
+from reports.text.control_characters import encodable
+
+
+def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str]]:
+    """Return the sources of each incident by its name.
+
+    A folder of several bundles offers each of them, and last itself: they may be of the nodes of one cluster.  All other
+    sources are one incident, as for `show`.
+    """
+    found = {source: list(bundles_at(Path(source))) for source in sources}
+    folders = [source for source in found if len(found[source]) > 1]
+    others = [source for source in found if source not in folders]
+    named = [(name_of(others[0]), others)] if others else []
+    named += [(str(path.relative_to(folder)), [str(path)]) for folder in folders for path in found[folder]]
+    named += [(f"{name_of(folder)}/*", [folder]) for folder in folders]
+    choices: dict[str, list[str]] = {}
+    for number, (name, paths) in enumerate(named, 1):
+        shown = f"bundle{number}{'/*' * name.endswith('/*')}" if anonymous else encodable(name)
+        choices[f"{number}-{shown}" if shown in choices else shown] = paths
+    return choices
+
+
+class Shelf:
+    """Opens bundles, and keeps them open until `stack` is closed."""
+
+    def __init__(
+        self,
+        choices: dict[str, list[str]],
+        reading: BundleOptions,
+        stack: ExitStack,
+        on_read: Callable[[str | None], None],
+    ) -> None:
+        """`on_read` is called after each bundle was read, with the problem if that failed."""
+        self._choices, self._reading, self._stack, self._on_read = choices, reading, stack, on_read
+        self._open: dict[str, OpenBundle] = {}
+
+    @property
+    def has_choice(self) -> bool:
+        """Whether there is more than one bundle."""
+        return len(self._choices) > 1
+
+    def listing(self, skip: int) -> str:
+        """Return the answer that names the bundles."""
+        remark = "A name that ends in /* reads all bundles of a folder as one incident: use it if each is of one node."
+        return paged(
+            "Give one of these names as `bundle` to the other tools.", [*self._choices], skip, "bundles", remark
+        )
+
+    def __getitem__(self, given: str) -> OpenBundle:
+        name = self._name(given)
+        if name not in self._open:
+            self._open[name] = self._read(self._choices[name])
+            self._on_read(None)
+        return self._open[name]
+
+    def _name(self, given: str) -> str:
+        if not given and self.has_choice:
+            raise BadArgument("There are several bundles: give one as `bundle`. The tool `bundles` lists them.")
+        found = [name for name in self._choices if given in ("", name)]
+        found = found or [name for name in self._choices if name.startswith(f"{given}.")]
+        if len(found) != 1:
+            raise unknown("bundle", given, self._choices)
+        return found[0]
+
+    def _read(self, sources: list[str]) -> OpenBundle:
+        try:
+            return self._stack.enter_context(open_bundle(sources, self._reading))
+        except (UserError, OSError) as error:
+            problem = error.message if isinstance(error, UserError) else str(error.strerror)
+            self._on_read(problem)
+            if self._reading.pseudonyms:  # none were learnt, and the message has real names
+                problem = "The reason is in the server's log, for the user to read."
+            raise UserError(f"The bundle cannot be read. {shortener(short_names(sources))(problem)}") from error

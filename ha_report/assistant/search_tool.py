@@ -1,0 +1,133 @@
+"""The tool `search`: finds a pattern in the masked texts, with RE2, whose time grows linearly with them."""
+
+import time
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
+from typing import Any, NamedTuple
+
+import re2
+
+from ha_report.assistant.answers import LONG_LINE, ROOM, BadArgument, cut, fitting, quoted
+from ha_report.assistant.file_tools import is_scheduler_input, legends
+from ha_report.assistant.open_bundle import OpenBundle
+from ha_report.assistant.repeats import Repeats
+from ha_report.assistant.text_file import TextFile, TextPage
+from ha_report.files.bundle_format import some_of
+from ha_report.incident.incident import ALL_TIMES, Window
+from parsers.logs.line_headers import fields_of
+
+MOST_S = 10  # a search ends after so long, and says where
+MOST_COUNTED = 2000  # matches beyond those that are skipped
+_LARGEST_PROGRAM = 2000  # instructions of RE2; at worst each is run for each byte
+_LONGEST_PATTERN = 1000
+_MOST_FILES = 20  # of which the matches are counted in an answer
+
+
+class _Match(NamedTuple):
+    file: TextFile
+    number: int
+    column: int
+
+
+class _OutOfTime(Exception):
+    """Names the file in which a search was given up."""
+
+
+def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Window, context: int, skip: int) -> str:
+    """Return the lines that match: those of logs first, those of scheduler inputs last."""
+    regex, chosen = _compiled(pattern), bundle.chosen(node, name)
+    files = [file for file in chosen if file.pages and (period == ALL_TIMES or file in bundle.logs)]
+    files = [file for file in files if file.same_as is None or file.same_as not in files]
+    files.sort(key=lambda file: (file not in bundle.logs, is_scheduler_input(file)))
+    matches: list[_Match] = []
+    repeats = Repeats()
+    remarks = ["With since or until, only lines of logs that have a time are searched."] * (period != ALL_TIMES)
+    try:
+        for match in islice(_matches(bundle, files, regex, period, repeats), skip + MOST_COUNTED):
+            matches.append(match)  # noqa: PERF402 - those before the exception are kept
+        is_whole = len(matches) < skip + MOST_COUNTED
+    except _OutOfTime as place:
+        is_whole = False
+        remarks.append(f"Stopped after {MOST_S} s, in {place}. Give a simpler pattern, or a node, file or period.")
+    if skip and skip >= len(matches) and is_whole:
+        raise BadArgument(f"There are only {len(matches):,} matches: give a smaller skip.")
+    shown = matches[skip : skip + fitting(_passages(matches[skip:], context), ROOM * 3 // 4)]
+    if (end := skip + len(shown)) < len(matches):
+        counts = [f"{file.name} {count}" for file, count in Counter(match.file for match in matches).items()]
+        remarks.append(f"Cut. Narrow the search, or repeat the call with skip={end}.")
+        remarks.append(f"Matches{'' if is_whole else ' so far'} by file: {some_of(counts, _MOST_FILES)}.")
+    if repeats.count:
+        remarks.append(
+            f"{repeats.count:,} repeats in other logs of the same node are left out; `file` searches one log."
+        )
+    remarks += legends(match.file for match in shown)
+    heading = f"{'' if is_whole else 'At least '}{len(matches):,} matching lines in {len(files):,} files searched."
+    return quoted(heading, [*filter(None, _passages(shown, context))], *remarks)
+
+
+def _compiled(pattern: str) -> Any:
+    if not 0 < len(pattern) <= _LONGEST_PATTERN:
+        raise BadArgument(f"Give a pattern of 1 to {_LONGEST_PATTERN:,} characters, such as denied|refused.")
+    options = re2.Options()
+    options.case_sensitive, options.never_nl, options.never_capture, options.log_errors = False, True, True, False
+    try:
+        regex = re2.compile(b"(?m)" + pattern.encode("utf-8", "replace"), options)
+    except re2.error as error:
+        reason = error.args[0].decode("utf-8", "replace").replace("(?m)", "", 1)
+        raise BadArgument(
+            f"The pattern is not valid in RE2: {cut(reason, 200)}. Put a backslash before ( ) [ ] + * ? to find these"
+            " characters. Look-around and back-references are not supported."
+        ) from error
+    if regex.programsize > _LARGEST_PROGRAM:
+        raise BadArgument("The pattern would run too long. Use fewer alternatives, and * or + instead of large counts.")
+    return regex
+
+
+def _matches(
+    bundle: OpenBundle, files: Sequence[TextFile], regex: Any, period: Window, repeats: Repeats
+) -> Iterator[_Match]:
+    deadline = time.monotonic() + MOST_S
+    for file in files:
+        times = bundle.logs.get(file)
+        for page in times.pages(period) if times and period != ALL_TIMES else file.pages:
+            if time.monotonic() > deadline:
+                raise _OutOfTime(f"{file.name} at line {file.cited(page.first)}")
+            for number, column in _in_page(page, regex):
+                time_us = times.of(number) if times else None
+                if time_us is None:
+                    is_wanted = period == ALL_TIMES
+                else:
+                    is_wanted = period.holds(time_us) and not _is_repeat(file, number, time_us, repeats)
+                if is_wanted:
+                    yield _Match(file, number, column)
+
+
+def _is_repeat(file: TextFile, number: int, time_us: int, repeats: Repeats) -> bool:
+    line = file.line(number)
+    return len(line) <= LONG_LINE and repeats.is_repeat(file, time_us, fields_of(line))
+
+
+def _in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:
+    """Yield the number of each line that matches, and the characters before its first match."""
+    text, place, number = page.text(), 0, page.first
+    while place <= len(text) and (found := regex.search(text, place)):
+        start = found.start()
+        number += text.count(b"\n", place, start)
+        yield number, len(text[text.rfind(b"\n", 0, start) + 1 : start].decode("utf-8", "replace"))
+        end = text.find(b"\n", start)
+        place, number = len(text) + 1 if end < 0 else end + 1, number + 1
+
+
+def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
+    """Yield each match with those lines around it that are not shown yet, as grep -n writes them."""
+    columns = {(match.file, match.number): match.column for match in matches}
+    last_file, last_number = None, 0
+    for file, number, _ in matches:
+        first = max(number - context, last_number + 1 if file is last_file else 1)
+        rows = ["--"] if context and last_file and (file is not last_file or first > last_number + 1) else []
+        last_file, last_number = file, min(number + context, file.length)
+        for each in range(first, last_number + 1):
+            mark = ":" if (file, each) in columns else "-"
+            rows.append(f"{file.name}:{file.cited(each)}{mark} {cut(file.line(each), at=columns.get((file, each), 0))}")
+        yield "\n".join(rows)

@@ -1,0 +1,24 @@
+"""One reason why a failover goes wrong, with its proof and its fix."""
+
+from typing import NamedTuple
+
+from ha_report.incident.model.core import Source
+
+
+class FailoverObstacle(NamedTuple):
+    """Why a failover fails, or may fail."""
+
+    kind: str  # "left-by-move", "no-interface", ...
+    sentence: str  # with its full stop
+    sources: tuple[Source | None, ...] = ()
+    fix: tuple[str, ...] = ()
+    is_certain: bool = True
+    resource: str | None = None
+    node: str | None = None
+    rc: int | None = None  # of a start that is certain to fail
+    is_intended: bool = False  # somebody wrote a constraint for this very service
+
+
+def in_cib(file: str, *lines: int | None) -> tuple[Source, ...]:
+    """Return the places of lines of the CIB; what the rehearsal added has no line."""
+    return tuple(Source(file, line) for line in lines if line)

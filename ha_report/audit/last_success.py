@@ -1,0 +1,71 @@
+"""The last real proof that a failover can work: when a service ran on its spare node, and when a fence device worked."""
+
+from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.event_lookups import events_of, results_of
+from ha_report.incident.history.model import State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.results.audit import Fate, ServiceOutcome
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+_MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
+
+
+def with_last_proof(incident: Incident, fate: Fate) -> Fate:
+    """Return the fate of a service that moves, with the time up to which all its members had run on the new node."""
+    if fate.ending is not ServiceOutcome.MOVES or len(fate.nodes) != 1 or None in incident.window_us:
+        return fate
+    times = [_last_ran(incident, name, fate.nodes[0]) for name in primitives_in(incident, fate.service)]
+    if not all(times):
+        return fate._replace(proof=Phrase("These files do not show it ever running there."))
+    time_us = min(filter(None, times))
+    return fate._replace(last_ran=utc(time_us), proof=Phrase("It last ran there {when}.", when=_ago(incident, time_us)))
+
+
+def _last_ran(incident: Incident, name: str, node: str) -> int | None:
+    if stay := last_good_stay(incident, name, node, None):
+        return stay.end_us or stay.begin_us
+    # The CIB keeps the last stop long after the logs have lost it.  A failed start is followed by a stop, too.
+    periods = history_of(incident).periods.get(name, {}).get(node, ())
+    stops = [period.begin_us for period in periods if period.state is State.STOPPED and period.operation == "stop"]
+    has_failed = bool(stops) and any((row.resource, row.node) == (name, node) for row in failures(incident))
+    return stops[-1] if stops and not has_failed else None
+
+
+def last_proof_of_device(incident: Incident, device: str) -> str:
+    """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
+    results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
+    done = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and worked(row))]
+    words = {"device": device}
+    fenced = (
+        Phrase("{device} last fenced a node {when}.", when=_ago(incident, done[-1]), **words)
+        if done
+        else Phrase("These files show no fencing by {device}.", **words)
+    )
+    good = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
+    passed = [(row.time_us, row.node) for row in good if row.time_us and row.node and row.interval_ms]
+    passed += [(stay.begin_us, stay.node) for stay in stays_of(incident, device) if stay.first.is_exact]
+    if not passed:
+        return fenced
+    time_us, node = max(passed)
+    monitored = Phrase(
+        "Its last recorded good start or monitor was on {node}, {when}.", node=node, when=_ago(incident, time_us)
+    )
+    return Phrase.joined((fenced, monitored))
+
+
+def _ago(incident: Incident, time_us: int) -> str:
+    age_us = max((incident.window_us[1] or time_us) - time_us, 0)
+    if age_us >= 2 * _DAY:
+        age = Phrase.counted("{count} day", "{count} days", age_us // _DAY)
+    elif age_us >= 2 * _HOUR:
+        age = Phrase.counted("{count} hour", "{count} hours", age_us // _HOUR)
+    else:
+        age = Phrase.counted("{count} minute", "{count} minutes", max(age_us // _MINUTE, 1))
+    return Phrase("{age} before these files end", age=age)

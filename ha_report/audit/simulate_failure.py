@@ -1,0 +1,186 @@
+"""Plays one failure through: the scheduler decides, starts that cannot work fail, and it decides again."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from ha_report.audit.coverage import untested_takeovers
+from ha_report.audit.failover_obstacle import FailoverObstacle
+from ha_report.audit.simulated_cluster import Instance, Stage, instances_of
+from ha_report.diagnosis.investigation.faults.can_start import start_proof
+from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.nodes.node_network import network_at
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.results.audit import Fate, ServiceOutcome, Start
+from ha_report.placement import what_if
+from ha_report.placement.cib.operations import OnFail, on_fail_of
+from ha_report.placement.cib.options import is_on
+from ha_report.placement.cib.values import INFINITY
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, Resource, ResourceKind
+from ha_report.placement.reasons.reason import Situation
+
+_MOST_ROUNDS = 8
+
+
+class Played(NamedTuple):
+    """How a failure ends."""
+
+    after: Situation
+    running: dict[str, list[Instance]]  # by service, of those that ran before
+    failed: dict[str, list[FailoverObstacle]]  # by service: starts that are tried and fail
+    barred: list[FailoverObstacle]  # these, and the starts that would fail on other nodes
+    beside: dict[str, list[FailoverObstacle]]  # by service: what else is wrong on a node where its start fails
+
+
+def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Element], Situation]) -> Played:
+    """Return how the failure in a changed CIB ends."""
+    failed: dict[str, list[FailoverObstacle]] = {}
+    barred: list[FailoverObstacle] = []
+    beside: dict[str, list[FailoverObstacle]] = {}
+    for _ in range(_MOST_ROUNDS):
+        after = decide(root)
+        running = {top.id: instances_of(after, top) for top in after.moment.resources if stage.running.get(top.id)}
+        known = len(barred)
+        for service, instances in running.items():
+            for instance in _new(stage.running[service], instances):
+                obstacle = _certain(obstacles(incident, instance, instance.node))
+                if obstacle is not None and obstacle not in barred:
+                    failed.setdefault(service, []).append(obstacle)
+                    beside.setdefault(service, []).extend(_others(incident, instances, instance.node, obstacle))
+                    root = _with_failed_starts(root, after.moment, incident, instance, barred)
+                    break
+        if len(barred) == known:
+            break
+    return Played(after, running, failed, barred, beside)
+
+
+def _others(
+    incident: Incident, instances: list[Instance], node: Node, fatal: FailoverObstacle
+) -> Iterator[FailoverObstacle]:
+    """Yield the other obstacles of a service on a node."""
+    found = (
+        cause for instance in instances if instance.node is node for cause in obstacles(incident, instance, node) or ()
+    )
+    return (cause for cause in found if cause != fatal)
+
+
+def _certain(found: tuple[FailoverObstacle, ...] | None) -> FailoverObstacle | None:
+    return next((obstacle for obstacle in found or () if obstacle.is_certain), None)
+
+
+def _new(before: list[Instance], after: list[Instance]) -> list[Instance]:
+    """Return the instances that start on a node where none of their resource ran."""
+    known = {(instance.name, instance.node.name) for instance in before}
+    return [instance for instance in after if (instance.name, instance.node.name) not in known]
+
+
+def _with_failed_starts(
+    root: Element, moment: ClusterModel, incident: Incident, tried: Instance, barred: list[FailoverObstacle]
+) -> Element:
+    """Return the CIB after a start has failed, and add its obstacle to `barred`.
+
+    To save a round for each, the other nodes where it would fail in the same way get their failure at once.
+    """
+    resource = tried.resource
+    stays = not moves_after_failures(moment, resource) or on_fail_of(moment, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
+    for node in moment.nodes:
+        obstacle = _certain(obstacles(incident, tried, node)) if node.is_available else None
+        if obstacle is None or obstacle in barred or obstacle.rc is None:
+            continue
+        is_blocked = obstacle.kind == "no-agent" and on_fail_of(moment, resource, "stop", 0) == OnFail.BLOCK
+        rc = OcfRc.NOT_CONFIGURED if stays or is_blocked else obstacle.rc  # each keeps it from all nodes
+        if node is tried.node or (rc != OcfRc.NOT_CONFIGURED and node not in resource.top.nodes(current=True)):
+            root = what_if.with_failure(root, what_if.SimulatedFailure(resource, node, "start", int(rc)))
+            barred.append(obstacle)
+    return root
+
+
+def moves_after_failures(moment: ClusterModel, resource: Resource) -> bool:
+    """Return whether the cluster ever gives up a node on which a resource does not start."""
+    threshold = resource.migration_threshold
+    return threshold > 0 and (threshold < INFINITY or is_on(moment.options, "start-failure-is-fatal"))
+
+
+def fate_of(stage: Stage, incident: Incident, played: Played, service: str) -> Fate | None:
+    """Return what becomes of a service; None if it stays as it is."""
+    before, after = stage.running[service], played.running[service]
+    if _places(before) == _places(after):
+        return None
+    new = _new(before, after)
+    start = Start.FAILS if service in played.failed else _start(incident, new)
+    stopped = stopped_members(before, after)
+    if not after:
+        return Fate(service, ServiceOutcome.DOWN, start=start)
+    if stopped:
+        return Fate(service, ServiceOutcome.PARTLY_DOWN, _hosts(after), stopped, start)
+    promoted, was_promoted = ([instance for instance in found if instance.promoted] for found in (after, before))
+    if was_promoted and not promoted:
+        return Fate(service, ServiceOutcome.UNPROMOTED, _hosts(after), start=start)
+    if set(_hosts(promoted)) - set(_hosts(was_promoted)):
+        return Fate(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start)
+    if before[0].resource.outermost.kind >= ResourceKind.CLONE and set(_hosts(before)) & set(_hosts(after)):
+        return Fate(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
+    return Fate(service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(played.after, after[0]))
+
+
+def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
+    served = (instance for instance in instances if not instance.resource.is_connection)
+    return Counter((instance.name, instance.host.name, instance.promoted) for instance in served)
+
+
+def _hosts(instances: list[Instance]) -> tuple[str, ...]:
+    hosts = {instance.host for instance in instances if not instance.resource.is_connection}
+    return tuple(sorted(host.name for host in hosts))
+
+
+def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str, ...]:
+    """Return the primitives of a service that no longer run anywhere; the containers of a bundle replace each other."""
+    left = {instance.name for instance in after}
+    names = (instance.name for instance in before if not instance.resource.is_bundled)
+    return tuple(name for name in dict.fromkeys(names) if name not in left)
+
+
+def _start(incident: Incident, new: list[Instance]) -> Start | None:
+    found = [obstacles(incident, instance, instance.node) for instance in new]
+    if any(found):
+        return Start.MAY_FAIL
+    return Start.NOT_KNOWN if None in found else Start.NO_OBSTACLE if found else None
+
+
+def doubts_of(stage: Stage, incident: Incident, played: Played, service: str) -> Iterator[FailoverObstacle]:
+    """Yield what may keep a service from starting where it ends up."""
+    for instance in _new(stage.running[service], played.running[service]):
+        yield from obstacles(incident, instance, instance.node) or ()
+
+
+def is_tie(after: Situation, instance: Instance) -> bool:
+    """Return whether only the load or the names of the nodes decided where a resource goes."""
+    best = after.score(instance.resource, instance.node)
+    others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)
+    return any(after.score(instance.resource, node) == best for node in others)
+
+
+def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
+    """Return what keeps a primitive from starting on a node, or may; None if the files have no facts for it."""
+    if instance.resource.is_bundled:
+        return None
+    name, is_address = instance.name, instance.resource.element.attrib.get("type") in ("IPaddr2", "IPaddr")
+    found = tuple(
+        FailoverObstacle(
+            fault.kind,
+            fault.parts[0].sentence,
+            start_proof(incident, name, fault),
+            (*fault.fix, *fault.verify),
+            fault.rc is not None,
+            name,
+            node.name,
+            fault.rc,
+        )
+        for fault in spare_faults(incident, name, node.name)
+    )
+    has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
+    return found if found or (has_facts and (name, node.name) not in untested_takeovers(incident)) else None

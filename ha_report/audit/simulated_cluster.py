@@ -1,0 +1,125 @@
+"""The cluster on which failures are rehearsed: its CIB, what runs where, and the scheduler's answer to a change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.placement import what_if
+from ha_report.placement.cib.elements import IndexedCib, child, children
+from ha_report.placement.cib.values import is_true
+from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.model import Node, Resource, ResourceKind, Role
+from ha_report.placement.reasons.reason import Situation, shown_name
+from ha_report.placement.schedule import evaluate, read_moment, situation_of
+
+
+class Instance(NamedTuple):
+    """A primitive on a node, once the cluster has done what it can."""
+
+    resource: Resource
+    node: Node
+    promoted: bool
+
+    @property
+    def name(self) -> str:
+        """The id of the primitive as it is configured."""
+        return shown_name(self.resource)
+
+    @property
+    def host(self) -> Node:
+        """The node, or for the inside of a bundle's container the node that runs the container."""
+        connection = self.node.connection
+        launcher = connection.launcher if self.node.is_in_bundle and connection is not None else None
+        return (launcher.assigned_to if launcher is not None else None) or self.node
+
+
+def instances_of(situation: Situation, top: Resource) -> list[Instance]:
+    """Return what of a resource will run.  What is left on a lost node does not."""
+    return [
+        instance
+        for part in top.walk()
+        if part.kind == ResourceKind.PRIMITIVE
+        for instance in _instances(situation, part)
+    ]
+
+
+def _instances(situation: Situation, resource: Resource) -> Iterator[Instance]:
+    if not situation.blocks.is_up(resource):
+        return
+    if not resource.managed:
+        alive = (node for node in resource.active_on if node.online and not node.unclean and not resource.failed)
+        yield from (Instance(resource, node, resource.role == Role.PROMOTED) for node in alive)
+    elif resource.assigned_to is not None:
+        yield Instance(resource, resource.assigned_to, situation.blocks.is_promoted(resource))
+
+
+def is_service(top: Resource) -> bool:
+    """Return whether users need a resource: fence devices and connections to remote nodes serve only the cluster."""
+    primitives = [part for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
+    is_own = top.removed or is_true(top.meta.get("internal_rsc"))
+    return not is_own and not all(part.is_fence_device or part.is_connection for part in primitives)
+
+
+@dataclass(frozen=True)
+class Stage:
+    """A cluster before any failure."""
+
+    root: Element
+    document: IndexedCib
+    before: Situation
+    running: dict[str, list[Instance]]  # by service; empty for one that is stopped
+    is_assumed: bool  # the CIB has no status, so all nodes are taken as online
+
+    @classmethod
+    def of(cls, root: Element, now: datetime | None) -> Stage:
+        """Return the cluster that a CIB describes."""
+        is_assumed = not any(children(child(root, "status"), "node_state"))
+        before = situation_of(*evaluate(_started(root, now) if is_assumed else root, now))
+        return cls.at(before, is_assumed=is_assumed)
+
+    @classmethod
+    def at(cls, before: Situation, *, is_assumed: bool = False) -> Stage:
+        """Return the cluster at a moment that is evaluated already."""
+        moment, root = before.moment, before.moment.document.root
+        running = {top.id: instances_of(before, top) for top in moment.resources if is_service(top)}
+        return cls(what_if.without_idle_probes(root, moment), moment.document, before, running, is_assumed)
+
+    @property
+    def moment(self) -> ClusterModel:
+        """Nodes, resources and options before any failure."""
+        return self.before.moment
+
+    @property
+    def members(self) -> list[Node]:
+        """The cluster nodes that are online."""
+        return [node for node in self.moment.nodes if node.online and not node.unclean and not node.is_remote]
+
+    @property
+    def unsettled(self) -> list[str]:
+        """The services that the cluster was about to change: where they end up depends on how that goes."""
+        tops = (top for top in self.moment.resources if self.running.get(top.id))
+        return [top.id for top in tops if not _is_settled(top, self.running[top.id])]
+
+    def read(self, root: Element) -> ClusterModel:
+        """Read a changed copy of the CIB."""
+        return read_moment(self.document.with_root(root), self.moment.now)
+
+
+def _is_settled(top: Resource, instances: list[Instance]) -> bool:
+    primitives = [part for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
+    now = {(part, node, part.role == Role.PROMOTED) for part in primitives for node in part.active_on}
+    connections = [instance.node.connection for instance in instances if instance.node.connection is not None]
+    is_busy = any(part.failed or part.pending_action or part.migration_target for part in (*primitives, *connections))
+    return now == set(instances) and not is_busy
+
+
+def _started(root: Element, now: datetime | None) -> Element:
+    """Return a CIB without a status as it is some time after all nodes were started."""
+    online = what_if.all_online(root, evaluate(root, now)[0])
+    situation = situation_of(*evaluate(online, now))
+    started = (instance.resource for top in situation.moment.resources for instance in instances_of(situation, top))
+    return what_if.with_started(online, started)

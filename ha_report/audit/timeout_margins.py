@@ -1,0 +1,39 @@
+"""The measured times that came nearest to their limits, for the plot of an audit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.checks.measurements import NEAR, durations_of, has_pandas, pauses_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.audit import Margin
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+_MOST_ROWS = 8  # of each table
+_FARTHEST = 1.25  # of the limit: the end of the plot
+
+
+def margins_of(incident: Incident) -> tuple[Margin, ...]:
+    """Return the operations and the nodes whose times were nearest to their limits; none without pandas."""
+    if not has_pandas():
+        return ()
+    return (*_nearest(durations_of(incident), "resource", "operation"), *_nearest(pauses_of(incident), "node"))
+
+
+def _nearest(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
+    table = table[table["limit_s"] > 0].sort_values("share", ascending=False, kind="stable")
+    groups = table.fillna({"node": "?"}).groupby(list(names), sort=False)
+    for _, (_, rows) in zip(range(_MOST_ROWS), groups, strict=False):
+        worst = rows.iloc[0]
+        yield Margin(
+            subject=str(worst[names[0]] or "?"),
+            operation=str(worst["operation"]) if "operation" in names else None,
+            times=len(rows),
+            longest_s=float(worst["seconds"]),
+            limit_s=float(worst["limit_s"]),
+            is_near=bool(worst["share"] >= NEAR),
+            shares=tuple(map(float, rows["share"].clip(upper=_FARTHEST).round(2).unique())),
+        )

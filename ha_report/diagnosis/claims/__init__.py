@@ -1,0 +1,1 @@
+"""Relates, merges and ranks the claims of all findings."""

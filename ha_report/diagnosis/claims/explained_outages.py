@@ -1,0 +1,57 @@
+"""Ties claims to the state: which of the resources that are down at the end of the files each claim explains."""
+
+from ha_report.diagnosis.claims.subjects import affected_resources
+from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
+from ha_report.diagnosis.why.remedies import is_after_failure
+from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.remaining_effects import starts_under_way
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.times import microseconds
+
+_NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
+_NEEDS_CONNECTION = ("remote-offline", "guest-offline")
+
+
+def with_outages(incident: Incident, finding: Finding) -> Finding:
+    """Return a claim with the outages that it explains: those of its resources, and those whose chain leads to it."""
+    claim, down = finding.claim, unintended_outages(incident)
+    if not down or claim.over_us is not None or claim.depth >= Depth.QUOTATION or claim.is_about_future:
+        return finding
+    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _ran_since(incident, finding)):
+        return finding
+    names = set(affected_resources(incident, finding))
+    subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
+    subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
+    names.update(name for subject in subjects for name in _waiting_for(incident).get(subject, ()))
+    if claim.topic == Topic.LOST_NODE:
+        names |= _queued_behind(incident, names)
+    return finding._replace(claim=claim._replace(outages=tuple(sorted(names & down))))
+
+
+def _queued_behind(incident: Incident, names: set[str]) -> set[str]:
+    """Return the resources that the cluster is about to start, while it is still starting one of `names`."""
+    if not any(base_name(start.resource or "") in names for start, _ in starts_under_way(incident)):
+        return set()
+    return {name for name, links in outage_chains(incident).items() if any(link.kind == "starts" for link in links)}
+
+
+def _ran_since(incident: Incident, finding: Finding) -> bool:
+    name = base_name(finding.resource or "")
+    return bool(name and finding.time and is_history(incident, name, microseconds(finding.time)))
+
+
+@per_incident
+def _waiting_for(incident: Incident) -> dict[object, set[str]]:
+    """Return the resources that are down, by the failed resources, lost nodes and lines of daemons in their chains."""
+    found: dict[object, set[str]] = {}
+    for name, links in outage_chains(incident).items():
+        for link in links:
+            if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
+                found.setdefault(link.node, set()).add(name)
+            elif link.kind == "daemon-problem":
+                found.setdefault((link.file, link.line), set()).add(name)
+            elif is_after_failure(link):
+                found.setdefault(link.resource, set()).add(name)
+    return found

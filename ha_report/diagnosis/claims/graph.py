@@ -1,0 +1,274 @@
+"""The graph of claims: which are rivals, which repeat each other, and which cause others.
+
+An edge leads from the claim that wins, comes first or is the cause, to the other one.  Claims are numbered.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from enum import Enum
+from fnmatch import fnmatchcase
+from math import inf
+from typing import NamedTuple
+
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
+from ha_report.diagnosis.claims.subjects import (
+    affected_nodes,
+    affected_resources,
+    explained_failures,
+    failures_of_each,
+    has_cost_a_node,
+)
+from ha_report.diagnosis.investigation.hypothesis import Basis
+from ha_report.diagnosis.rule_definition import Rule, rank_of
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.model.core import base_name
+from ha_report.incident.nodes.node_paths import from_the_top
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.tolerances import CLOCKS_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.times import microseconds
+
+Claims = Mapping[int, Finding]
+
+
+class Relation(Enum):
+    """What an edge means, as in "#1 causes #2"."""
+
+    RIVAL = "explains the same failure better than"
+    COVERS = "quotes or explains the message of"
+    FORESHADOWED = "has the same cause as the earlier monitor of"
+    RECURS = "is the same fault as"
+    CAUSES = "causes"
+
+
+class Edge(NamedTuple):
+    """A relation between two claims."""
+
+    source: int
+    relation: Relation
+    target: int
+
+
+def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
+    """Yield an edge to each claim that is the best explanation of none of its failures.
+
+    The deeper claim is better, then the surer one, then the one that explains more failures.
+    """
+    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+
+    def weakness(number: int) -> tuple[bool, int, int, int]:
+        finding = claims[number]
+        return (
+            rules[finding.rule].last_resort,
+            rank_of(finding.confidence),
+            finding.claim.depth,
+            -len(explained[number]),
+        )
+
+    best: dict[int, int] = {}
+    for number in sorted(claims, key=weakness):
+        for failure in explained[number]:
+            best.setdefault(failure, number)
+    winners = set(best.values())
+    for number, own in explained.items():
+        if own and number not in winners:
+            yield Edge(best[min(own)], Relation.RIVAL, number)
+
+
+def rival_obstacles(claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each warning on resources that may be held back, from an error that proves it for all of them."""
+    held = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
+    errors = {
+        name: number for number, each in held.items() if each.severity == "error" for name in each.claim.resources
+    }
+    for target, finding in held.items():
+        names = finding.claim.resources
+        if finding.severity == "warning" and names and all(name in errors for name in names):
+            yield Edge(errors[names[0]], Relation.RIVAL, target)
+
+
+def covered(claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each claim on a daemon's message that an error quotes, or that follows from one by its row."""
+    follows = {row.id: row.follows for row in daemon_symptoms()}
+    errors = {
+        number: finding
+        for number, finding in claims.items()
+        if finding.severity == "error" and finding.claim.topic != Topic.MESSAGE
+    }
+    for target, message in claims.items():
+        if message.claim.topic == Topic.MESSAGE:
+            causes = follows[message.symptom or ""]
+            source = next((number for number, error in errors.items() if _covers(error, message, causes)), None)
+            if source is not None:
+                yield Edge(source, Relation.COVERS, target)
+
+
+def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
+    if message.evidence and message.evidence[0] in error.evidence:
+        return True
+    if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
+        return False
+    return (
+        not (error.time and message.time)
+        or -CONSEQUENCE_PRECEDES_S <= _seconds_between(error, message) <= CONSEQUENCE_FOLLOWS_S
+    )
+
+
+def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
+    """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
+    known = failures(incident)
+    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+    monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
+    for number, own in explained.items():
+        if own and (first := known[min(own)]).operation == "monitor" and not first.is_probe:
+            monitors[first.resource, first.node].append(number)
+    for source, own in explained.items():
+        if {known[each].operation for each in own} in ({"start"}, {"stop"}):
+            earlier = monitors[known[min(own)].resource, claims[source].node]
+            for target in earlier:
+                if len(explained[target] - own) == 1 and _foreshadows(incident, claims[target], claims[source]):
+                    earlier.remove(target)
+                    yield Edge(source, Relation.FORESHADOWED, target)
+                    break
+
+
+def _foreshadows(incident: Incident, monitor: Finding, later: Finding) -> bool:
+    is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
+    is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
+    return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
+
+
+def _cause_of(incident: Incident, finding: Finding) -> str | None:
+    """Before Pacemaker 1.1.18, a failure without a reason can show that of an earlier one."""
+    said = _messages(finding) if has_pacemaker(incident, 1, 1, 18) else []
+    return finding.claim.faulty or finding.symptom or next(iter(said), None)
+
+
+def _messages(finding: Finding) -> list[str]:
+    return [part.words for part in finding.parts if part.words]
+
+
+def _seconds_between(first: Finding, second: Finding) -> float:
+    """Return how much later the second claim is; without a time, it is not known to be later at all."""
+    return (second.time - first.time).total_seconds() if first.time and second.time else -inf
+
+
+def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each claim from the surest other one that is its cause, by a link or by a thing that it names."""
+    by_thing: dict[tuple[str | None, str], list[int]] = defaultdict(list)
+    by_id: dict[str | None, list[int]] = defaultdict(list)
+    for number, finding in claims.items():
+        by_id[finding.rule].append(number)
+        by_id[finding.symptom].append(number)
+        for thing in _broken_things(incident, finding):
+            by_thing[finding.node, thing].append(number)
+    for target, effect in claims.items():
+        found = [
+            source
+            for link in links()
+            if effect.rule in link.effects
+            for name in link.causes
+            for source in by_id.get(name, ())
+            if source != target and TESTS[link.test](incident, claims[source], effect)
+        ]
+        needed = (source for thing in _needed_things(effect) for source in by_thing.get((effect.node, thing), ()))
+        found += [source for source in needed if _was_broken_then(claims[source], effect)]
+        if found:
+            yield Edge(
+                min(found, key=lambda source: (rank_of(claims[source].confidence), source)), Relation.CAUSES, target
+            )
+
+
+def _broken_things(incident: Incident, finding: Finding) -> list[str]:
+    """Return the mount point or address that a failed resource provides, and the thing that is proved to be faulty."""
+    if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
+        return []
+    parameters = parameters_of(incident, base_name(finding.resource or "")) or {}
+    return [thing for thing in (parameters.get("directory"), parameters.get("ip"), finding.claim.faulty) if thing]
+
+
+def _needed_things(finding: Finding) -> Iterator[str]:
+    """Yield the addresses and paths in the messages of a failure without a proved fault, and the folders above the paths."""
+    for message in map(Message, _messages(finding) if finding.resource and not finding.claim.faulty else ()):
+        yield from map(str, message.addresses)
+        yield from (part for path in message.paths for part in from_the_top(path) if part != "/")
+
+
+def _was_broken_then(cause: Finding, effect: Finding) -> bool:
+    """A monitor can notice a fault some time after a service has."""
+    is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
+    is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    return cause.resource != effect.resource and is_near and not is_over
+
+
+def as_deep_as(cause: Finding, effect: Finding) -> Finding:
+    """Return a claim as the end of a chain, which explains as much as its cause does."""
+    return effect._replace(claim=effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth)))
+
+
+def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
+    return {node for node in affected_nodes(incident, finding) if is_node_up(incident, node) is not True}
+
+
+def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    """An event needs a cause that is known to be no later; a state can have one from any time."""
+    is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
+    is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCKS_S
+    if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
+        return False
+    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
+
+
+def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    if effect.resource is None or effect.symptom is not None or effect.claim.depth > Depth.FAILURE:
+        return False
+    is_named = base_name(effect.resource) in affected_resources(incident, cause)
+    return cause.node == effect.resource or (cause.node == effect.node and is_named)
+
+
+def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    return 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S and cause.node in affected_nodes(
+        incident, effect
+    )
+
+
+def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    return is_soon and has_cost_a_node(incident, cause)
+
+
+def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_soon = (
+        cause.severity == "error"
+        and cause.node == effect.node
+        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    )
+    return is_soon and any(failure.timed_out for failure in explained_failures(incident, [effect]))
+
+
+def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_open = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
+    return (
+        is_open
+        and cause.node in affected_nodes(incident, effect)
+        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    )
+
+
+TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
+    "always": lambda _incident, _cause, _effect: True,
+    "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
+    "cause_on_absent_node": lambda incident, cause, effect: cause.node in _absent_nodes(incident, effect),
+    "error_on_absent_node": _is_error_on_absent_node,
+    "about_unexplained_resource": _is_about_unexplained_resource,
+    "right_after_on_its_node": _is_right_after_on_its_node,
+    "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
+    "led_to_its_fencing": _led_to_its_fencing,
+    "timeout_after_error": _is_timeout_after_error,
+}

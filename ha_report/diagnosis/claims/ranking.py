@@ -1,0 +1,219 @@
+"""The one ranking of claims.  Every output leads with the first."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime, timedelta
+from enum import IntEnum
+from typing import NamedTuple
+
+from ha_report.diagnosis.claims.subjects import affected_resources, failures_of_each, has_cost_a_node
+from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
+from ha_report.diagnosis.rule_definition import Rule, rank_of
+from ha_report.incident.cluster_config.lookups import multi_node_resources
+from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
+from ha_report.incident.facts.all_facts import fact_with_id
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.later_recovery import is_quotation_overtaken
+from ha_report.incident.history.remaining_effects import is_forgotten, starts_under_way
+from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.history.waiting_resources import waiting_for
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.nodes.partitions import needs_quorum
+from ha_report.incident.operations.folded_failures import failures, failures_of_resource
+from ha_report.incident.operations.old_records import may_all_be_recovered
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.story.chapters import chapters, is_outdated
+from ha_report.incident.tolerances import OLD_FINDING
+from ha_report.times import microseconds
+
+SEVERITIES = ("error", "warning", "notice")
+
+
+class Urgency(IntEnum):
+    """How soon somebody has to look at a claim, by the history."""
+
+    ERROR_LASTS = 0
+    NODE_OR_QUORUM_IS_LOST = 1
+    ERROR_IS_OVER = 2
+    EXPLAINS_WHAT_IS_DOWN = 3
+    NONE = 4
+    OUTDATED = 5
+
+
+class OutageRelevance(IntEnum):
+    """What a claim has to do with the services at the end of the files."""
+
+    KEEPS_ONE_DOWN = 0
+    MAY_KEEP_ONE_DOWN = 1  # or one of its resources is down for another reason, too, or has no promoted instance
+    NONE = 2
+    INSTANCE_IS_MISSING = 3  # the clone runs again, but not on that node
+    OVER = 4
+
+
+class Rank(NamedTuple):
+    """The sort key of a claim; the least leads."""
+
+    urgency: Urgency
+    is_advice: bool
+    severity: int  # in SEVERITIES
+    outage: OutageRelevance
+    spared_nodes: bool  # of a claim that is over: one that cost a node is graver
+    later_incidents: int  # of a claim that is over: the latest incident leads
+    confidence: int
+    time_us: int  # the earliest is most likely the cause of the others
+
+
+def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
+    """Return the rank of each claim, in the order of the ranks."""
+    later = {
+        id(finding): number
+        for number, chapter in enumerate(reversed(chapters(incident, claims.values())))
+        for finding in chapter.findings
+    }
+    latest = max((each.time for each in claims.values() if each.time and each.severity == "error"), default=None)
+    restarted = _likely_restarted(incident)
+    held = {
+        name
+        for finding in claims.values()
+        if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
+        for name in finding.claim.resources
+    }
+    ranks, known = {}, failures(incident)
+    for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
+        rule = rules[finding.rule]
+        outage = _outage(incident, finding, rule, restarted, held)
+        if finding.resource and own and all(is_forgotten(incident, known[each]) for each in own):
+            outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
+        is_old = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
+        ranks[number] = Rank(
+            urgency=Urgency.OUTDATED if is_old else _urgency(incident, finding, rule, outage),
+            is_advice=finding.claim.depth == Depth.ADVICE,
+            severity=SEVERITIES.index(_severity(incident, finding)),
+            outage=outage,
+            spared_nodes=outage > OutageRelevance.NONE and not has_cost_a_node(incident, finding),
+            later_incidents=later.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
+            confidence=rank_of(finding.confidence),
+            time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
+        )
+    return _state_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))
+
+
+def _state_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
+    """Return the ranks, led by a claim that explains a service that is down.
+
+    A lasting error keeps the lead over a claim that knows no cause: it may be the cause.
+    """
+    down = {name for name in unintended_outages(incident) if is_down_now(incident, name)}
+    best = next((number for number in ranks if not down.isdisjoint(claims[number].claim.outages)), None)
+    if best is None:
+        return ranks
+    first = next(iter(ranks))
+    is_lasting = ranks[first].urgency < Urgency.ERROR_IS_OVER
+    is_vague = (claims[best].claim.is_cause_unknown and not claims[first].resource) or claims[best].severity != "error"
+    return ranks if is_lasting and is_vague else {best: ranks[best]} | ranks
+
+
+def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRelevance) -> Urgency:
+    if finding.severity == "error":
+        return Urgency.ERROR_IS_OVER if outage > OutageRelevance.NONE else Urgency.ERROR_LASTS
+    claim, is_warning = finding.claim, finding.severity == "warning"
+    if claim.depth >= Depth.QUOTATION:
+        return Urgency.NONE
+    if claim.lacks_redundancy:
+        return Urgency.NODE_OR_QUORUM_IS_LOST
+    is_node_down = finding.node is not None and is_node_up(incident, finding.node) is False
+    lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and needs_quorum(incident)
+    if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
+        return Urgency.NODE_OR_QUORUM_IS_LOST
+    if is_node_down or (is_warning and (outage < OutageRelevance.NONE or claim.topic == Topic.HELD_BACK)):
+        return Urgency.EXPLAINS_WHAT_IS_DOWN
+    return Urgency.NONE
+
+
+def _severity(incident: Incident, finding: Finding) -> str:
+    """Return the severity for the order: an error of unknown meaning does not lead if the cluster worked on after it."""
+    return (
+        "notice"
+        if finding.claim.depth == Depth.QUOTATION and is_quotation_overtaken(incident, finding)
+        else finding.severity
+    )
+
+
+def _outage(
+    incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held: Collection[str]
+) -> OutageRelevance:
+    """`held` are the resources that nothing would start now, whether or not they had failed."""
+    if finding.claim.depth == Depth.ADVICE:
+        return OutageRelevance.NONE
+    if finding.claim.over_us is not None:
+        return OutageRelevance.OVER
+    name = "" if _is_failed_fencing(incident, finding) else base_name(finding.resource or "")
+    node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
+    impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
+    is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
+    is_back = not name and node_is_up and not is_untried
+    has_recovered = is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back
+    if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
+        return OutageRelevance.OVER
+    if impaired and name not in restarted:
+        is_held_anyway = name in held and finding.claim.topic != Topic.HELD_BACK
+        # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
+        is_recovering = any(base_name(start.resource or "") in impaired for start, _ in starts_under_way(incident))
+        is_sure = (
+            (node_is_up is not False or is_recovering)
+            and not is_held_anyway
+            and not may_all_be_recovered(incident, name)
+        )
+        return (
+            OutageRelevance.KEEPS_ONE_DOWN
+            if is_sure and impaired & down_resources(incident)
+            else OutageRelevance.MAY_KEEP_ONE_DOWN
+        )
+    places = whereabouts(incident, name)
+    if impaired or not places.running or finding.node in places.possibly:
+        return OutageRelevance.NONE
+    is_missing = name in multi_node_resources(incident) and finding.node in places.stopped
+    return OutageRelevance.INSTANCE_IS_MISSING if is_missing else OutageRelevance.OVER
+
+
+def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
+    """Say whether a claim is about a node that was not fenced, for which it does not matter whether its device runs."""
+    return any(fact_with_id(incident, fact_id).kind is FactKind.FENCING_FAILED for fact_id in finding.claim.facts[:1])
+
+
+@per_incident
+def _failed_starts(incident: Incident) -> set[str]:
+    """Return the resources that a failed start keeps down, with those that wait for them."""
+    names = {
+        each.resource for each in failures(incident) if each.operation == "start" and not is_forgotten(incident, each)
+    }
+    return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
+
+
+def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
+    """Say whether only a monitor failed, days before the last error, and no status shows its resource: lists keep old failures."""
+    if (
+        finding.resource is None
+        or finding.time is None
+        or latest is None
+        or latest - finding.time < timedelta(microseconds=OLD_FINDING)
+    ):
+        return False
+    name = base_name(finding.resource)
+    is_shown = name in _shown_resources(incident)
+    return not is_shown and all(each.operation == "monitor" for each in failures_of_resource(incident, name))
+
+
+@per_incident
+def _shown_resources(incident: Incident) -> set[str]:
+    return {base_name(state.id) for state in incident.resources}
+
+
+def _likely_restarted(incident: Incident) -> frozenset[str]:
+    """Return the resources of which only a recurring monitor failed, in a bare list that has worse failures."""
+    lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
+    if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or cluster_events(incident):
+        return frozenset()
+    return frozenset(failure.resource for failure in failures(incident) if not failure.is_probe) - lasting

@@ -1,0 +1,109 @@
+"""Makes one finding of the claims on the same fault: it came back, or several nodes report it."""
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from datetime import timedelta
+
+from ha_report.diagnosis.advice import CLEAN_UP, is_command
+from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
+from ha_report.diagnosis.claims.subjects import failures_of_each
+from ha_report.diagnosis.findings.equal_failures import cause_of
+from ha_report.diagnosis.findings.from_failures import cleanups
+from ha_report.diagnosis.investigation.hypothesis import Basis
+from ha_report.diagnosis.rule_definition import Rule
+from ha_report.incident.facts.all_facts import fact_with_id
+from ha_report.incident.incident import Incident
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
+from ha_report.incident.tolerances import FAILURES_APART
+from ha_report.incident.wording.phrases import listed
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+
+Merged = tuple[Finding, list[Edge]]  # the claim that stays, and an edge from it to each of the others
+
+
+def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Merged]:
+    """Yield each fault that has several claims.  The latest stays, as it tells the present."""
+    known = failures(incident)
+    failed = {
+        number: [known[each] for each in sorted(own)] if finding.resource and finding.time else []
+        for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True)
+    }
+    groups: dict[Hashable, list[int]] = defaultdict(list)
+    for number in sorted(claims, key=lambda number: _order(claims[number], number)):
+        fault = _fault_of(incident, claims[number], failed[number], rules[claims[number].rule])
+        same = groups[fault] if fault else []
+        if not _stands_apart(claims[number], claims, same, has_failures=bool(failed[number])):
+            same.append(number)
+    for *earlier, latest in groups.values():
+        if earlier:
+            merged = _merged(claims[latest], [claims[number] for number in earlier])
+            every = [failure for number in (*earlier, latest) for failure in failed[number]]
+            yield _with_cleanups(incident, merged, every), [Edge(latest, Relation.RECURS, number) for number in earlier]
+
+
+def _order(finding: Finding, number: int) -> tuple[int, int]:
+    """Return the key by which the claim that stays is last.  Of the nodes that report one message, that is the first."""
+    if finding.time is None or finding.claim.topic is Topic.MESSAGE:
+        return 0, -number
+    return microseconds(finding.time), number
+
+
+def _stands_apart(finding: Finding, claims: Claims, same: Sequence[int], *, has_failures: bool) -> bool:
+    """Say whether a rule would have joined a claim with one of `same` if they were alike.
+
+    It joins the equal messages of a node, and equal failures without a long pause between them.
+    """
+    if finding.claim.topic is Topic.MESSAGE and not has_failures:
+        return any(claims[number].node == finding.node for number in same)
+    before = claims[same[-1]].time if same and has_failures else None
+    return bool(before and finding.time and finding.time - before <= timedelta(microseconds=FAILURES_APART))
+
+
+def _fault_of(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
+    """Return what is equal in all claims on one fault; None for a claim that cannot recur."""
+    subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
+    if failed:
+        return subject, cause_of(finding), frozenset((failure.operation, failure.rc) for failure in failed)
+    lasts = finding.claim.over_us is None
+    message = finding.evidence[0].text.rpartition(": ")[2] if finding.evidence else ""
+    if finding.claim.topic is Topic.MESSAGE and finding.node:
+        return subject, lasts, message, tuple(filter(is_command, finding.remedy))
+    if not (rule.repeats and (finding.node or finding.claim.facts)):
+        return None
+    if not finding.claim.facts:
+        return subject, lasts, finding.node, message
+    fact = fact_with_id(incident, finding.claim.facts[0])
+    return subject, lasts, finding.node, fact.kind, fact.how, fact.detail, fact.sides
+
+
+def _merged(latest: Finding, earlier: Sequence[Finding]) -> Finding:
+    """Return a claim that also explains the facts of earlier ones, so that its impact says how often they happened."""
+    facts = tuple(dict.fromkeys(fact for each in (latest, *earlier) for fact in each.claim.facts))
+    nodes = [each.node for each in reversed(earlier) if each.node and each.node != latest.node and not facts]
+    if nodes:
+        note = Phrase("The same was reported on {nodes}, so the steps apply there too.", nodes=listed(nodes))
+    elif not facts:
+        note = Phrase("It happened {count} times.", count=len(earlier) + 1)
+    elif any(tested.basis == Basis.COMPARED.value for each in earlier for tested in each.claim.tested):
+        note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
+    else:
+        note = Phrase("")
+    proof = tuple(line for each in (earlier if nodes else earlier[:1]) for line in each.evidence[:1])
+    return latest._replace(
+        parts=(*latest.parts, Part(Aspect.CAUSE, note)),
+        evidence=(*latest.evidence, *proof),
+        claim=latest.claim._replace(facts=facts, nodes=(*latest.claim.nodes, *nodes)),
+    )
+
+
+def _with_cleanups(incident: Incident, finding: Finding, every: Sequence[Failure]) -> Finding:
+    """Return a claim with the clean-ups that its earlier failures still need."""
+    if CLEAN_UP not in finding.remedy:
+        return finding
+    own = (failure for failure in every if failure.resource == every[-1].resource)
+    missing = (command for command in cleanups(incident, own) if command not in finding.remedy)
+    place = finding.remedy.index(CLEAN_UP) + 1
+    return finding._replace(remedy=(*finding.remedy[:place], *missing, *finding.remedy[place:]))

@@ -1,0 +1,73 @@
+"""Claims that the state at the end of the files settles: their trouble has ended, or has done no harm."""
+
+from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.reason_chain.origins import remote_node_of
+from ha_report.incident.cluster_config.lookups import stack_facts
+from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.later_recovery import is_quotation_overtaken
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.operations.folded_failures import failures, failures_of_resource
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.placement.intended_stops import present_state
+
+
+def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
+    """Return a claim as a notice if its trouble has interrupted nothing."""
+    if _is_repaired_probe(incident, finding):
+        return finding._replace(severity="notice", claim=finding.claim._replace(topic=Topic.OLD_RECORD))
+    if _is_noise(incident, finding):
+        return finding._replace(severity="notice", claim=finding.claim._replace(depth=Depth.ADVICE))
+    return finding
+
+
+def settled(incident: Incident, finding: Finding) -> Finding:
+    """Return a claim with its end if a vote, ticket or connection is back."""
+    if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
+        return finding
+    own = (
+        each for each in daemon_problems(incident) if (each.symptom.id, each.node) == (finding.symptom, finding.node)
+    )
+    ends = [_recovery_us(incident, problem) or 0 for problem in own]
+    return finding._replace(claim=finding.claim._replace(over_us=max(ends))) if ends and all(ends) else finding
+
+
+def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
+    """Say whether only probes failed, before the resource first ran, as when an agent is installed late."""
+    if not (finding.claim.over_us and finding.resource):
+        return False
+    name = base_name(finding.resource)
+    failed = failures_of_resource(incident, name)
+    if not failed or not all(failure.is_probe for failure in failed):
+        return False
+    runs = of_resource(incident, name, FactKind.RAN)
+    return bool(runs) and all((failure.time_us or 0) < runs[0].span[0] for failure in failed)
+
+
+def _is_noise(incident: Incident, finding: Finding) -> bool:
+    """Say whether a claim only quotes unknown messages from the bundle of a cluster that worked on, and is well."""
+    if finding.claim.depth != Depth.QUOTATION or any(not failure.is_probe for failure in failures(incident)):
+        return False
+    if not all(line.file in incident.gathered for line in finding.evidence):
+        return False
+    state = present_state(incident)
+    is_overtaken = bool(state.stopped_as_configured) or is_quotation_overtaken(incident, finding)
+    return state.has_status and not state.has_trouble and is_overtaken
+
+
+def _recovery_us(incident: Incident, problem: DaemonProblem) -> int | None:
+    """Return by when the quorum device voted, the ticket was held or the remote node was connected again."""
+    if problem.last_us is None or problem.events[-1].file not in incident.gathered:
+        return None
+    if "corosync-qdevice" in problem.symptom.programs and problem.symptom.needs_network:
+        votes = [facts.device_votes for facts in stack_facts(incident) if facts.device_votes is not None]
+        return incident.window_us[1] if votes and all(votes) else None
+    if "boothd" in problem.symptom.programs:
+        facts = [
+            fact for fact in facts_of(incident, FactKind.TICKET) if problem.names.get("ticket") in (None, fact.detail)
+        ]
+    else:
+        remote = remote_node_of(incident, problem)
+        facts = of_resource(incident, remote, FactKind.RAN) if remote else []
+    return next((fact.begin.latest_us for fact in facts if fact.span[0] > problem.last_us), None)

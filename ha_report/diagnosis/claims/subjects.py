@@ -1,0 +1,77 @@
+"""What a claim is about: the resources and nodes that it affects, and the failed operations that it explains."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+
+from ha_report.incident.facts.all_facts import fact_with_id
+from ha_report.incident.facts.effects import with_effects
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.waiting_resources import waiting_for
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.nodes.departures import tells_loss_of_node
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Finding, Topic
+
+
+def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:
+    """Return the resources of a claim, those that were lost with its node, and all that wait for one of them."""
+    names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
+    if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
+        names |= _lost_with(incident, finding.node)
+    return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)})
+
+
+def _lost_with(incident: Incident, node: str) -> set[str]:
+    return {
+        name
+        for name, places in history_of(incident).periods.items()
+        if any(period.cause == PeriodCause.LOST_NODE for period in places.get(node, ())[-1:])
+    }
+
+
+def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
+    """Return the nodes of a claim; a split and a lost quorum concern all nodes."""
+    if finding.claim.topic == Topic.SPLIT or finding.claim.includes_quorum:
+        return frozenset(cluster_nodes(incident))
+    return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
+
+
+def has_cost_a_node(incident: Incident, finding: Finding) -> bool:
+    """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
+    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts] if fencings(incident) else []
+    return tells_loss_of_node(incident, finding) or any(
+        fact.kind is FactKind.FENCED for fact in with_effects(incident, causes)
+    )
+
+
+def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
+    """Return for each finding the numbers of the failures that it explains: an error does if it quotes one of their lines."""
+    by_line: dict[Source, list[int]] = defaultdict(list)
+    for number, failure in enumerate(failures(incident)):
+        for source in failure.sources:
+            by_line[source].append(number)
+    return [
+        frozenset(number for line in finding.evidence for number in by_line.get(Source(line.file, line.line), ()))
+        # The last line of a lost node can be a failure, which the loss does not explain.
+        if finding.severity == "error" and (finding.resource or finding.claim.topic is not Topic.LOST_NODE)
+        else frozenset()
+        for finding in findings
+    ]
+
+
+def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[Failure]:
+    """Return the failures that one of `findings` explains."""
+    known = failures(incident)
+    return {known[number] for numbers in failures_of_each(incident, findings) for number in numbers}
+
+
+def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
+    """Say whether the findings are only notices; advice on the configuration is no answer to a log without a status, either."""
+    ignored = None if incident.snapshots else Topic.RISK
+    return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)

@@ -1,0 +1,1 @@
+"""Helps rules build their findings."""

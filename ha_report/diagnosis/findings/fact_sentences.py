@@ -1,0 +1,52 @@
+"""How rules tell facts: in a headline, or as a part of the cause.  The words, and every time, are those of the facts."""
+
+from collections.abc import Iterable
+
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.fence_devices import waiting_resources
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.wording.phrases import some
+from ha_report.incident.wording.statements import began, ended
+from ha_report.translation import Phrase
+
+_LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
+
+
+def headline(incident: Incident, fact: Fact, why: str | None = None) -> Phrase:
+    """Return a title of a fact and the clause on its cause.  The time is left out where it would make the title too long."""
+    title = with_reason(began(incident, [fact]).text, why)
+    return title if len(title) <= _LONGEST_WITH_TIME else with_reason(began(incident, [fact], None).text, why)
+
+
+def with_reason(title: Phrase, why: str | None) -> Phrase:
+    """Return a title with the clause on its cause, if there is one."""
+    return Phrase("{title}: {why}", title=title, why=why) if why else title
+
+
+def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
+    """Return a part for each fact, which says in the past tense that it began or happened."""
+    statements = (began(incident, [fact]) for fact in facts if fact)
+    return [Part(aspect, each.sentence, quotes(incident, each.sources), facts=each.facts) for each in statements]
+
+
+def end_parts(facts: Iterable[Fact]) -> list[Part]:
+    """Return a part of the impact for each fact that has ended."""
+    statements = filter(None, (ended([fact]) for fact in facts))
+    return [Part(Aspect.IMPACT, each.sentence, facts=each.facts) for each in statements]
+
+
+def ids_of(*facts: Fact | None) -> tuple[str, ...]:
+    """Return the ids for a claim.  A fact on a node that is known only by its number is not listed, and has none."""
+    return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
+
+
+def until_fenced(incident: Incident, node: str) -> Part:
+    """Return what it means that a node waits to be fenced, with the resources that a status shows there."""
+    sentence = Phrase(
+        "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
+        resources=some(waiting_resources(incident, node)),
+        node=node,
+    )
+    return Part(Aspect.MEANING, sentence)

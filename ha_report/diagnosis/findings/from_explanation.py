@@ -1,0 +1,377 @@
+"""Puts the explanation of a trouble into words: the title, the labelled parts and the steps of its finding."""
+
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
+from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.faults.paths import correction
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, HypothesisStatus
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.incident.cluster_config.ip_addresses import is_address
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
+from ha_report.incident.lines.whole_messages import advice_in
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.model.node_system import ConfigFile
+from ha_report.incident.nodes.node_paths import is_below
+from ha_report.incident.nodes.service_config_differences import config_files
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Tested
+from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.model import OPEN_CAUSE
+from ha_report.translation import Phrase
+
+_MOST_OTHER_FAULTS = 3  # sentences on them
+_MOST_NODES = 3  # whose lines are quoted
+
+
+class FindingFrame(NamedTuple):
+    """What a finding keeps when its rule's own hypothesis is not the cause."""
+
+    title_for: Callable[[str], str] = lambda clause: clause  # makes the title of the clause of a cause
+    before: tuple[str, ...] = ()  # the steps before the fix
+    after: tuple[str, ...] = ()
+
+
+def hypothesis_of(draft: Finding) -> Hypothesis:
+    """Return what a rule sees by itself, as the draft of its finding says it."""
+    sources = tuple(Source(line.file, line.line) for line in draft.evidence)
+    return Hypothesis(
+        Basis.RULE, draft.confidence, draft.title, draft.cause, sources=sources, fix=draft.remedy, verify=draft.verify
+    )
+
+
+def investigated(
+    incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, found: FoundSymptom | None = None
+) -> Finding:
+    """Return a rule's draft with the explanation of its trouble; `found` is the row by which the rule knows of that."""
+    return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft), found), frame)
+
+
+def explained(
+    incident: Incident, draft: Finding, explanation: Explanation, frame: FindingFrame, alike: Sequence[Explanation] = ()
+) -> Finding:
+    """Return a rule's draft with the words of the explanation; `alike` are those of the same trouble on other nodes.
+
+    The draft's cause, and its parts that are left open, give way to another cause.  Its other parts stay.
+    """
+    cause, known = explanation.cause, explanation.known
+    is_own = cause.basis is Basis.RULE
+    row = known.row if known else None
+    sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
+    tested = (
+        Tested(each.basis.value, each.status.name, each.clause, _is_same(each, cause))
+        for each in explanation.hypotheses
+    )
+    said = [*_quotations(incident, explanation, alike)]
+    return draft._replace(
+        confidence=cause.confidence,
+        title=_title(draft, explanation, frame),
+        cause=cause.cause,
+        parts=(
+            *said,
+            *(part for part in draft.parts if is_own or cause.time_helps or part.aspect is not Aspect.OPEN),
+            *_facts(explanation),
+            Part(Aspect.OPEN, _caveat(explanation)),
+            *_not_gathered(incident, explanation),
+        ),
+        evidence=(
+            *draft.evidence,
+            *(line for part in said for line in part.proof),
+            *(() if is_own else quotes(incident, sources)),
+        ),
+        remedy=_remedy(incident, explanation, frame, draft, alike),
+        verify=draft.verify if is_own else _verify(incident, draft, explanation),
+        references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
+        symptom=row.id if row and not row.event else draft.symptom,
+        claim=draft.claim._replace(
+            depth=draft.claim.depth if is_own else Depth.CAUSE,
+            faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
+            tested=tuple(each for each in tested if each.clause),
+            only_quotes=_only_quotes(draft, explanation),
+        ),
+    )
+
+
+def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
+    """Say whether a deciding line is all that is known of the cause."""
+    cause = explanation.cause
+    if explanation.fault or cause.status is HypothesisStatus.SHOWN or cause.time_helps:
+        return False
+    if cause.basis is Basis.RULE:
+        return draft.claim.only_quotes
+    return bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and explanation.headline)
+
+
+def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:
+    return (hypothesis.basis, hypothesis.clause) == (cause.basis, cause.clause)
+
+
+def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str:
+    cause, headline = explanation.cause, explanation.headline
+    if cause.basis is Basis.RULE:
+        title = draft.title
+    elif (
+        (known := explanation.known)
+        and known is not cause
+        and explanation.trouble.agent is None
+        and not explanation.trouble.failure
+    ):
+        title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # the row of a daemon says what is down
+    elif cause.time_helps:
+        title = Phrase("{title}: {why}", title=draft.title, why=cause.clause)
+    else:
+        title = frame.title_for(cause.clause)
+    if headline is None:
+        is_unknown = (
+            cause.basis is Basis.RULE and cause.status is HypothesisStatus.OPEN and draft.claim.is_cause_unknown
+        )
+        return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
+    if not _has_speaker(headline):
+        whole = with_clue(title, headline.words)
+    else:
+        whole = Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
+    if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
+        return whole
+    if is_address(explanation.trouble.failure) or (
+        cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != OPEN_CAUSE)
+    ):
+        return title
+    return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
+
+
+def with_clue(title: str, words: str) -> Phrase:
+    """Return a title that says only that something failed, with the words of the line that shows best why."""
+    return Phrase("{title}; the log says: {words}", title=title, words=words)
+
+
+def _has_speaker(line: ProgramMessage) -> bool:
+    return bool(line.speaker) and line.origin not in (MessageOrigin.AGENT, MessageOrigin.PASTE)
+
+
+def _in_passing(line: ProgramMessage) -> Phrase:
+    """Return a clause with a line and its speaker."""
+    if line.speaker.startswith("/"):
+        return Phrase("{log} says: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
+    return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
+
+
+def _caveat(explanation: Explanation) -> str:
+    """Return what a quotation in the title is worth."""
+    headline, trouble = explanation.headline, explanation.trouble
+    if headline is None or not _has_speaker(headline):
+        return ""
+    if headline.origin is MessageOrigin.BYSTANDER and trouble.resource:
+        return Phrase(
+            "That message is from the same time, but it may have nothing to do with {resource}.",
+            resource=trouble.resource,
+        )
+    node = trouble.node or Phrase("the node")
+    return Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
+
+
+def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[Part]:
+    """Yield what the programs said, the line that decides first, and none whose words are known by then."""
+    trouble, known, fault = explanation.trouble, explanation.known, explanation.fault
+    message = known.said if known and known.row and not (known.row.restates or known.row.event) else None
+    reason = explanation.reason if known is None or (fault and message is None) else None
+    sentences = {
+        message: Phrase("The message: {words}.", words=message and message.words),
+        reason: Phrase("The agent's message: {said}.", said=reason and reason.words),
+    }
+    lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
+    lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
+    lines += [*((trouble, line) for line in explanation.leads), *_on_other_nodes(explanation, alike)]
+    if reason and reason.weight is Weight.NOTHING:  # it says only that something failed, so a line with a reason leads
+        lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].weight is not Weight.REASON)
+    known_words: list[str] = []
+    for its_trouble, line in lines:
+        if not (known_words and is_mentioned(line.words, *known_words)):
+            known_words.append(line.words)
+            yield quotation(incident, its_trouble, line, sentences.get(line))
+            if line.hint and its_trouble is trouble:
+                yield Part(
+                    Aspect.SAID, Phrase("Its hint: {words}.", words=line.hint), (), _speaker(trouble, line), line.hint
+                )
+
+
+def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[tuple[Trouble, ProgramMessage]]:
+    """Yield the reasons that differ from the first lead."""
+    shapes = {shape_of(line.words) for line in explanation.leads}
+    for other in alike[:_MOST_NODES]:
+        for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
+            is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
+            if (is_own_reason or not shapes) and shape_of(lead.words) not in shapes:
+                yield other.trouble, lead
+
+
+def quotation(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
+    """Return the part that quotes a line of a trouble."""
+    proof = quotes(incident, [line.source])
+    return Part(Aspect.SAID, sentence or _sentence(trouble, line), proof, _speaker(trouble, line), line.words)
+
+
+def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
+    if line.words in ("inactive", "activating", "deactivating") and unit_name(trouble.agent):
+        return "systemd"  # the executor gives the state of a unit as its reason
+    if line.origin is MessageOrigin.AGENT and (trouble.agent or "").startswith("systemd:"):
+        return "Pacemaker"  # a unit has no agent: the executor words its exit reasons
+    return _agent_name(trouble) if line.origin is MessageOrigin.AGENT else PurePosixPath(line.speaker).name or None
+
+
+def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) -> Part:
+    """Return the part that quotes an error of which nothing shows that it belongs to the finding."""
+    if speaker:
+        sentence = Phrase("This message from {writer} may also be relevant: {words}.", writer=speaker, words=words)
+    else:
+        sentence = Phrase("This message may also be relevant: {words}.", words=words)
+    return Part(Aspect.OPEN, sentence, proof)
+
+
+def _sentence(trouble: Trouble, line: ProgramMessage) -> str:
+    if line.origin is MessageOrigin.PASTE:
+        return Phrase("The most relevant line around that time: {words}.", words=line.words)
+    if line.origin is MessageOrigin.AGENT:
+        return Phrase("The agent also wrote: {lines}.", lines=line.words)
+    if not line.speaker:  # a test of its configuration, or the status of its unit
+        return Phrase("On {node|the node}, the service reports: {words}.", node=trouble.node, words=line.words)
+    node = trouble.node or Phrase("the node")
+    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=_in_passing(line))
+
+
+def _agent_name(trouble: Trouble) -> str | None:
+    return None if trouble.agent == UNKNOWN_FENCE_AGENT else trouble.agent_type
+
+
+def _facts(explanation: Explanation) -> Iterator[Part]:
+    """Yield the facts that bear on the cause, and what is ruled out or still open."""
+    cause, fault = explanation.cause, explanation.fault
+    yield from cause.parts
+    yield from fault.parts if fault and fault is not cause else ()
+    yield from [part for other in explanation.other_faults for part in other.parts][:_MOST_OTHER_FAULTS]
+    candidates = [each for each in explanation.hypotheses if each.basis is Basis.CANDIDATE and cause.basis is Basis.ROW]
+    for each in candidates:
+        for fact in (
+            each.parts if each.status is HypothesisStatus.RULED_OUT else ()
+        ):  # without a fact it does not apply at all
+            verdict = Phrase("The files rule out that {cause}.", cause=each.clause)
+            yield fact._replace(sentence=Phrase.joined([verdict, fact.sentence]))
+    if still_open := [each for each in candidates if each.status is HypothesisStatus.OPEN]:
+        causes = Phrase.joined((each.clause for each in still_open), "; ")
+        yield Part(
+            Aspect.OPEN,
+            Phrase.counted("Possible cause: {causes}.", "Possible causes: {causes}.", len(still_open), causes=causes),
+        )
+        yield from (fact for each in still_open for fact in each.parts)
+
+
+def _remedy(
+    incident: Incident, explanation: Explanation, frame: FindingFrame, draft: Finding, alike: Sequence[Explanation]
+) -> tuple[str, ...]:
+    """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
+    trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
+    advice, own = _advice(explanation), draft.remedy
+    if fault and fault.fix and (fault is explanation.cause or known is None):
+        is_cure = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
+        return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
+    steps = (*frame.before, *known.fix, *(own if known.time_helps else frame.after)) if known else own
+    spoken = headline or (known.said if known and known.row and not known.row.restates else None)
+    is_read = has_log(incident, trouble.node, trouble.time_us) or (
+        spoken
+        and (spoken.origin is MessageOrigin.SERVICE or (spoken.source and spoken.source.file in incident.gathered))
+    )
+    if trouble.resource and is_read:
+        steps = _without(agent_log(incident, trouble.resource), steps)
+    first = (*advice, *(fault.fix if fault else ()))
+    reason = headline or explanation.reason
+    if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.weight is Weight.REASON:
+        if known is None:  # the files have the reason, so nobody needs to search for it
+            searches = set(look_closer(incident, trouble.resource, trouble.node, trouble.time_us))
+            steps = tuple(step for step in steps if step not in searches)
+        elif known.row and known.row.restates and reason.origin is MessageOrigin.SERVICE and not known.time_helps:
+            steps = *frame.before, *frame.after
+        if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
+            first = first or _about(incident, trouble, reason, alike)
+    # The steps after a failed stop protect the data, and stay first.
+    kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
+    kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
+    return *steps[:kept], *first, *steps[kept:]
+
+
+def _advice(explanation: Explanation) -> tuple[str, ...]:
+    """Return the step that quotes what the program advises, unless a row has a remedy for its message."""
+    known, trouble = explanation.known, explanation.trouble
+    if trouble.failure is None or (known and known.row and not known.row.restates):
+        return ()
+    for line in filter(None, (explanation.headline, *explanation.leads, explanation.reason)):
+        if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
+            node = trouble.node or Phrase("the node")
+            return (
+                Phrase(
+                    'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
+                    node=node,
+                    words=words,
+                ),
+            )
+    return ()
+
+
+def _about(
+    incident: Incident, trouble: Trouble, reason: ProgramMessage, alike: Sequence[Explanation]
+) -> tuple[str, ...]:
+    """Return the step for a reason of which the files show no more."""
+    files = [file.path for file in _own_files(incident, trouble)]
+    nodes = listed(each.trouble.node for each in alike if each.trouble.node)
+    return (correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
+
+
+def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
+    """Return the first configuration files that have the name of the service, or to which a parameter leads."""
+    files = config_files(incident, trouble.node or "").values()
+    paths = [value for value in (parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"]
+    own = (
+        file
+        for file in files
+        if is_below(file.path, *paths) or any(is_one_of(part, trouble.speakers) for part in file.path.split("/"))
+    )
+    return [file for file in own if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
+
+
+def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part]:
+    """Yield which files might have told a cause that is open."""
+    trouble = explanation.trouble
+    if explanation.fault or explanation.cause.status is HypothesisStatus.SHOWN or not trouble.lasts or not trouble.node:
+        return
+    files = _own_files(incident, trouble, only_protected=True)
+    if files:
+        sentence = Phrase(
+            "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
+            paths=listed(file.path for file in files),
+        )
+        yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
+
+
+def _without(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the steps without the one that searches the cluster's log: the files have that log, or the reason."""
+    place = steps.index(search) if search in steps else 0
+    if not place or any(isinstance(step, Command) for step in (steps[place - 1], *steps[place + 1 : place + 2])):
+        return steps
+    return *steps[: place - 1], *steps[place + 1 :]
+
+
+def _verify(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:
+    """Return how to see that the fix of a cause worked."""
+    if explanation.trouble.kind is TroubleKind.MESSAGE:
+        return draft.verify
+    then = (watch(incident),) if explanation.trouble.failure else draft.verify
+    return tuple(dict.fromkeys((*explanation.cause.verify, *then)))

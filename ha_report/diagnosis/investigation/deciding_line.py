@@ -1,0 +1,233 @@
+"""Ranks the lines of a trouble: the best lead is the first that is grave, specific and new.
+
+What programs say later is mostly a consequence.  A lead proves nothing, so reports only quote it.
+"""
+
+from ha_report.diagnosis.investigation.error_classes import class_row
+from ha_report.diagnosis.investigation.program_messages import (
+    MessageOrigin,
+    ProgramMessage,
+    statements_in,
+    statements_of,
+    system_statements,
+)
+from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import LogLevel, Weight, is_complaint, reports_success, shape_of
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.operations.run_periods import before, good_periods
+from ha_report.incident.tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
+from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.knowledge.base import is_harmless
+from ha_report.times import SECOND
+
+# What a client hears from a service that is only slow.
+_NOT_YET = when_used(
+    r"(?i)refused|starting up|shutting down|not (?:yet|ready|running)|timed? ?out|\bbusy\b|\bloading|in progress|try again|retrying"
+    r"|can(?:no|')t connect|(?:sock|pid).{0,200}(?:no such file|not found|not exist)|already (?:running|started)"
+)
+_OF_REQUEST = when_used(r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)")  # a server survives a bad request
+_AT_WORK = when_used(
+    r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
+)
+_GOES_ON = when_used(
+    r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
+)
+_TIDYING_UP = when_used(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+_FAREWELL = when_used(
+    r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
+)
+
+
+@per_incident
+def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+    """Return the grave, specific and new lines of a trouble, each message once, the best lead first."""
+    lines = statements_of(incident, trouble)
+    if was_ended_from_outside(incident, trouble):
+        lines = tuple(line for line in lines if line.origin is MessageOrigin.KERNEL)
+    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(incident, trouble):
+        lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
+    if trouble.kind is TroubleKind.LOST_NODE:  # no ordinary program ends a machine
+        lines = tuple(line for line in lines if line.origin is not MessageOrigin.BYSTANDER)
+    survived = _survived(lines)
+    grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is LogLevel.NONE)]
+    usual = _usual(incident, trouble) if any(line.origin is not MessageOrigin.AGENT for line in grave) else set()
+    found: dict[str, ProgramMessage] = {}
+    survived |= _beside_the_point(incident, trouble, grave)
+    for line in sorted(grave, key=lambda line: _rank(line, survived)):
+        if shape_of(line.words) not in usual:
+            found.setdefault(shape_of(line.words), line)
+    has_own = any(line.origin is MessageOrigin.SERVICE and line not in survived for line in found.values())
+    return *(() if has_own else _last_words(incident, trouble)), *found.values()
+
+
+def _beside_the_point(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
+    """Return the lines that yield to any other: the service ran on after them, or a program with a like name wrote them."""
+    end = service_end(incident, trouble)
+    own = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
+    early = (line for line in own if end and line.time_us < end.time_us - TIMEOUT_REACTION)
+    return {*early, *(line for line in own if _is_of_namesake(trouble, line) or _GOES_ON.search(line.words))}
+
+
+def _is_of_namesake(trouble: Trouble, line: ProgramMessage) -> bool:
+    """Say whether a program only has a name like that of the service, as "shop-backup" has beside "shop"."""
+    return "-" in line.speaker and line.speaker[0] not in "/(" and line.speaker.lower() not in trouble.speakers
+
+
+def _last_words(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+    """Return the last new line of a service that exited with an error, whatever its wording and level."""
+    end = service_end(incident, trouble)
+    if end is None or end.by is not EndedBy.ERROR:
+        return []
+    own = (line for line in statements_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    last = [
+        line._replace(is_last_word=True)
+        for line in own
+        if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
+        if not (reports_success(line.words) or _FAREWELL.match(line.words) or _is_of_namesake(trouble, line))
+        if shape_of(line.words) not in _usual(incident, trouble)
+    ]
+    return ([line for line in last if is_complaint(line.words)] or last)[-1:]
+
+
+def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+    """Return the most specific new error of the service itself, unless it says that it carried on."""
+    line = next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.SERVICE), None)
+    if (
+        trouble.operation == "start"
+        and (line is None or line.weight < Weight.REASON)
+        and not last_progress(incident, trouble)
+    ):
+        own = [
+            each
+            for each in statements_of(incident, trouble)
+            if each.origin is MessageOrigin.SERVICE and each.speaker != "systemd" and each.words
+        ]
+        line = next((each for each in own[-2:] if class_row(each.words)), line)  # some give their reason as a warning
+    if line is None or _GOES_ON.search(line.words):
+        return None
+    return None if trouble.operation == "monitor" and _is_of_namesake(trouble, line) else line
+
+
+def only_finds_service_down(words: str) -> bool:
+    """Say whether a message is what any client hears from a service that is not up."""
+    return _NOT_YET.search(words) is not None
+
+
+def _specificity(line: ProgramMessage) -> int:
+    """Return 2 for a fatal line of the service that names its reason, 1 for another error that does, else 0."""
+    if line.origin is not MessageOrigin.SERVICE or _TIDYING_UP.search(line.words):
+        return 0
+    if class_row(line.words):
+        return 1 + (line.level is LogLevel.FATAL)
+    has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
+    return 1 + (line.level is LogLevel.FATAL) if has_reason and line.level >= LogLevel.ERROR else 0
+
+
+def _is_grave(line: ProgramMessage) -> bool:
+    """Say whether a line can be a lead; much else happens on a node, so more is asked of other programs."""
+    is_remote = line.origin is MessageOrigin.BYSTANDER or (
+        line.origin is MessageOrigin.KERNEL and clarity(line.words) < Clarity.EVENT
+    )
+    least = Weight.REASON if is_remote else Weight.TROUBLE
+    return line.weight >= least and not is_harmless(line.words)
+
+
+def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
+    """Return the lines, short of fatal ones, after which the same program reported a success."""
+    spoken = [
+        (line, line.source) for line in lines if line.speaker and line.source and line.origin is not MessageOrigin.PASTE
+    ]
+    successes = {(line.speaker, place.file): place.line for line, place in spoken if reports_success(line.words)}
+    return {
+        line
+        for line, place in spoken
+        if line.level < LogLevel.FATAL and place.line < successes.get((line.speaker, place.file), 0)
+    }
+
+
+def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...]:
+    """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the most specific."""
+    return (
+        line.origin is MessageOrigin.BYSTANDER,
+        line in survived,
+        -line.weight,
+        line.origin,
+        -_specificity(line),
+        line.time_us,
+    )
+
+
+@per_incident
+def _usual(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the shapes of the messages that were also written while all was well."""
+    periods = good_periods(incident, trouble.failure) if trouble.failure else []
+    return {shape_of(line.words) for node, period in periods for line in statements_in(incident, trouble, node, period)}
+
+
+def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the shapes of messages that explain nothing: they are not new, or the service went on after them."""
+    lines = statements_of(incident, trouble)
+    progress = last_progress(incident, trouble) if trouble.timed_out else None
+    passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
+    remaining = {shape_of(line.words) for line in lines if line not in passed}
+    return _usual(incident, trouble) | ({shape_of(line.words) for line in passed} - remaining)
+
+
+def companion_of(
+    incident: Incident, node: str | None, first_us: int | None, last_us: int | None
+) -> ProgramMessage | None:
+    """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
+    if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
+        return None
+    periods = (before(first_us), *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)))
+    earlier, at_first, at_last = (system_statements(incident, node, period, frozenset()) for period in periods)
+    shapes = {shape_of(line.words) for line in at_last} - {shape_of(line.words) for line in earlier}
+    return next((line for line in at_first if shape_of(line.words) in shapes and _is_grave(line)), None)
+
+
+def has_given_up(incident: Incident, trouble: Trouble) -> bool:
+    """Say whether the service or its agent named a reason that time does not cure, and no progress followed."""
+    if trouble.operation not in ("start", "promote"):
+        return False  # a running service logs errors, and goes on
+    reasons = [
+        line
+        for line in leads_of(incident, trouble)
+        if line.origin <= MessageOrigin.AGENT and line.weight is Weight.REASON and not _NOT_YET.search(line.words)
+    ]
+    progress = last_progress(incident, trouble)
+    return any(progress is None or line.time_us >= progress.time_us for line in reasons)
+
+
+def is_stuck(incident: Incident, trouble: Trouble) -> bool:
+    """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
+    if has_given_up(incident, trouble):
+        return True
+    has_spoken = any(
+        line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, trouble)
+    )
+    return trouble.operation == "start" and has_spoken and last_progress(incident, trouble) is None
+
+
+def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+    """Return the service's last line in the second half of the operation that reports work, or anything new but trouble."""
+    if (period := trouble.period) is None:
+        return None
+    middle_us = (period.begin_us + period.end_us) // 2
+    lines = [
+        line
+        for line in statements_of(incident, trouble)
+        if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
+    ]
+    early = {shape_of(line.words) for line in lines if line.time_us < middle_us}
+    working = [
+        line
+        for line in lines
+        if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
+        and line.level < LogLevel.ERROR
+        and line.weight is Weight.NOTHING
+        and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
+    ]
+    return max(reversed(working), key=lambda line: line.time_us, default=None)

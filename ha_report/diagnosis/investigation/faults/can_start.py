@@ -1,0 +1,152 @@
+"""Can a resource start on a node?  The one answer, by the facts of that node and of those where the resource runs."""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.interfaces import interface_fault
+from ha_report.diagnosis.investigation.faults.packages_and_accounts import agent_fault, missing_account, missing_package
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
+from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
+from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT, closed_only_here
+from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved
+from ha_report.diagnosis.investigation.faults.systemd_and_kernel import obstacles_of_unit
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parents_of, resource_of, serves
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import OcfRc, Source
+from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below, is_log, is_volatile, status_of
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.placement.cib.resources import parameters_on
+from ha_report.placement.cib_at_time import scheduled
+
+# Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
+_READ = when_used(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
+_RUN = when_used(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
+# Agents that add no interface, account or file to a node, other than what they mount.
+_BRING_NOTHING = frozenset(
+    "IPaddr2 IPaddr IPv6addr IPsrcaddr Route SendArp Filesystem LVM LVM-activate drbd Raid1 iscsi lvmlockd controld sfex ping"
+    " pingd ethmonitor azure-lb portblock Dummy Delay Stateful pgsql mysql apache nginx".split()
+)
+
+
+@per_incident
+def start_faults(incident: Incident, resource: str, node: str, time_us: int | None = None) -> tuple[Fault, ...]:
+    """Return what the facts of a node show to be in the way of a primitive, by the files nearest to `time_us`.
+
+    A fault has an `rc` if the start is certain to fail.  Without its agent, nothing else matters.
+    """
+    if (inquiry := inquiry_into(incident, resource, node, time_us)) is None:
+        return ()
+    if fault := agent_fault(inquiry):
+        return (fault,)
+    found = (
+        interface_fault(inquiry),
+        *_of_parameters(inquiry, is_running=runs_elsewhere(inquiry)),
+        *obstacles_of_unit(inquiry),
+    )
+    return with_doubts(inquiry, [fault for fault in found if fault])
+
+
+def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
+    """Return the question whether a primitive can start on a node; None if its parameters there are not known."""
+    configured = resource_of(incident, resource)
+    parameters = _parameters(incident, configured, node) if configured else None
+    if configured is None or parameters is None:
+        return None
+    trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
+    homes = tuple(other for other in whereabouts(incident, resource).running if other != node)
+    peers = homes or tuple(other for other in cluster_nodes(incident) if other != node)
+    return Inquiry(incident, trouble, node, peers, (), ())
+
+
+def runs_elsewhere(inquiry: Inquiry) -> bool:
+    """Say whether the resource runs on the first peer."""
+    return any(peer in whereabouts(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
+
+
+def with_doubts(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
+    """Return faults, none of them certain if a resource that starts first may bring what is missing."""
+    if faults and not _agents_of(inquiry, "order") <= _BRING_NOTHING:
+        return tuple(fault._replace(rc=None) for fault in faults)
+    return tuple(faults)
+
+
+def may_come_with_storage(inquiry: Inquiry, path: str) -> bool:
+    """Say whether a path may be a link into a file system that moves with the resource."""
+    agents = _agents_of(inquiry, "order") | _agents_of(inquiry, "colocation")
+    return "Filesystem" in agents and not is_below(path, "/usr", "/bin", "/sbin")
+
+
+def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source, ...]:
+    """Return the line of the parameter that names the faulty thing, and the lines that show the fault."""
+    configured = resource_of(incident, resource)
+    named = configured.parameter_sources.get(fault.parameter or "") if configured else None
+    shown = (Source(line.file, line.line) for part in fault.parts for line in part.proof)
+    return tuple(filter(None, (named, *shown)))
+
+
+def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
+    """Return the parameters on a node, with those of the group and clone; None if rules choose them and no CIB tells how."""
+    if not resource.by_rule:
+        levels = (*reversed(parents_of(incident, resource.id)), resource)
+        return {name: value for level in levels for name, value in level.parameters.items()}
+    if (cib := scheduled(incident)) is None:
+        return None
+    instance, host = cib.moment.resource(resource.id) or cib.moment.resource(f"{resource.id}:0"), cib.moment.node(node)
+    return (
+        {name: str(value) for name, value in parameters_on(cib.moment, instance, host).items()}
+        if instance and host
+        else None
+    )
+
+
+def _agents_of(inquiry: Inquiry, kind: str) -> set[str | None]:
+    """Return the agents of the primitives that start before the resource ("order"), or run with it ("colocation")."""
+    incident = inquiry.incident
+    others = (name for name in tied_to(incident, kind, inquiry.resource) if name != inquiry.resource)
+    return {agent_type(agent) for name in others if (agent := agent_of(incident, name)) and serves(incident, name)}
+
+
+def _of_parameters(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:
+    """Yield what is wrong with the accounts, paths and names in parameters; a node where it runs shows what it needs."""
+    own = inquiry.trouble.named
+    is_stock = (inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
+    for name, value in {**defaults_of(inquiry.incident, inquiry.trouble), **own}.items():
+        faults: list[Fault | None] = []
+        if value.startswith("/"):
+            is_needed = name in own and bool(_READ.search(name) or _RUN.search(name)) and not is_log(value)
+            if is_running or (is_needed and is_stock):
+                faults += _of_path(inquiry, name, value, is_needed=is_needed, is_running=is_running)
+        elif value and OF_ACCOUNT.search(name):
+            fault = missing_account(inquiry, value, Bearing.NEARBY, needs_peer=True)
+            faults.append(_failing(fault, is_certain=name in own or is_stock))
+        elif name in own and is_running:
+            faults.append(unresolved(inquiry, value.partition(":")[0], Bearing.NEARBY))
+        yield from (fault._replace(parameter=name) for fault in faults if fault)
+    if is_running:
+        yield missing_package(inquiry)
+
+
+def _of_path(inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_running: bool) -> Iterator[Fault | None]:
+    incident = inquiry.incident
+    good = next(filter(None, (status_of(incident, peer, path) for peer in inquiry.peers)), None)
+    is_disk = good is not None and good.kind == "block device" and _agents_of(inquiry, "order") <= {*ADDRESS_AGENTS}
+    is_provided = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
+        is_volatile(path) and not is_disk
+    )
+    if is_provided or (is_running and not (good.exists if good else is_needed)):
+        return
+    if fault := missing_path(inquiry, path, Bearing.NAMED):
+        yield _failing(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
+    elif not is_disk:
+        yield closed_only_here(inquiry, path, is_run=bool(_RUN.search(name)) and not _READ.search(name))
+    if is_log(path) or (good and good.kind == "directory"):
+        yield full_disk(inquiry, path, Bearing.NEARBY)
+
+
+def _failing(fault: Fault | None, *, is_certain: bool) -> Fault | None:
+    return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if fault and is_certain else fault

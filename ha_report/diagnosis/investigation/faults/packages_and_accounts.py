@@ -1,0 +1,227 @@
+"""Faults of what is installed: a missing agent or account, a masked unit, and a package that was removed or that only the other node has."""
+
+import posixpath
+import re
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import install_package, look_again, repairs, system, units
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model.core import OcfRc, Source
+from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
+from ha_report.incident.nodes.node_paths import is_program
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.results.finding import Part
+from ha_report.translation import Phrase
+
+_SHORTEST = 4  # letters of a word that can point to a package
+_IN_MANY_NAMES = frozenset(
+    "common core data file files server client utils tools libs base config plugin plugins module modules system linux".split()
+)
+_NOT_NEEDED = ("-doc", "-dev", "-devel", "-dbg", "-dbgsym", "-debuginfo", "-lang")
+# The packages of agents that are named otherwise, on Debian, Red Hat and SUSE.
+_PACKAGES = {
+    "apache": r"apache2|httpd",
+    "pgsql": r"postgresql(?:-[\d.]+|\d*-server)",
+    "pgsqlms": r"postgresql(?:-[\d.]+|\d*-server)",
+    "mysql": r"(?:mysql|mariadb)(?:-community)?-server[\d.-]*",
+    "nfsserver": r"nfs-kernel-server|nfs-utils",
+    "virtualdomain": r"libvirt-daemon",
+    "named": r"bind9?",
+}
+
+
+def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the accounts and packages that the resource needs and its node lacks."""
+    yield from filter(None, _accounts(inquiry))
+    installed = packages_of(inquiry.incident, inquiry.node)
+    absent = {**dict(_only_on_peers(inquiry)), **dict(_removed(inquiry))}
+    related = {
+        package: bearing
+        for package in absent
+        if package not in installed and (bearing := _bearing(inquiry, package)) is not None
+    }
+    best = min(related.values(), default=None)
+    if closest := sorted((package for package in related if related[package] == best), key=len):
+        yield _to_install(inquiry, closest[0], related[closest[0]], *absent[closest[0]])
+    if best is not Bearing.PROVED:
+        yield from _libraries(inquiry)
+
+
+def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the libraries that the loader does not find, although a package of that name is installed."""
+    for message in inquiry.messages:
+        for library in message.libraries if Error.MISSING in message.errors else ():
+            packages = packages_of(inquiry.incident, inquiry.node)
+            package = min((name for name in packages if _holds(name, library)), key=len, default=None)
+            if package is not None:
+                words = {"library": library, "package": package, "node": inquiry.node}
+                fact = Phrase("The package {package} should provide it, and is installed on {node}.", **words)
+                step = Phrase("Reinstall {package} on {node}:", **words)
+                fix = inquiry.here(step, *install_package(inquiry.incident, package, again=True))
+                title = Phrase("the library {library} is missing", **words)
+                yield Fault(Bearing.PROVED, library, title, (inquiry.fact(fact, packages[package].source),), fix)
+
+
+def _holds(package: str, library: str) -> bool:
+    """Say whether a package is named after a library: libssl3 after libssl.so.3, but not libssl-dev or libsslfoo."""
+    name, stem = _plain(package), _plain(library.partition(".so")[0])
+    return name.startswith(stem) and re.fullmatch(r"(?:\d[a-z\d]*)?", name.removeprefix(stem)) is not None
+
+
+def agent_fault(inquiry: Inquiry) -> Fault | None:
+    """Return that the agent of the resource is not installed, or that its unit is masked."""
+    incident, node = inquiry.incident, inquiry.node
+    agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
+    if unit is not None and unit.state.startswith("masked"):
+        return masked_unit(inquiry, unit.name, unit.source)._replace(rc=OcfRc.UNKNOWN_ERROR)
+    if agent is None or agent.installed:
+        return None
+    words = {"agent": agent.name, "node": node}
+    fact = inquiry.fact(Phrase("The agent {agent} is not installed on {node}.", **words), agent.source)
+    step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
+    fix = step, look_again(incident, inquiry.resource, node)
+    return Fault(Bearing.NAMED, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
+
+
+def masked_unit(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
+    """Return that a unit is masked, as `source` shows."""
+    fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
+    fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
+    return Fault(Bearing.NAMED, unit, "", (fact,), fix, kind="unit-masked")
+
+
+def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
+    configured = {value for name, value in inquiry.parameters.items() if OF_ACCOUNT.search(name)}
+    named = {name for message in inquiry.messages for name in message.names}
+    for own in system_of(inquiry.incident, inquiry.node).accounts:
+        if own.name in configured | named:
+            yield missing_account(inquiry, own.name, Bearing.PROVED if own.name in named else Bearing.NEARBY)
+
+
+def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer: bool = False) -> Fault | None:
+    """Return an account that the node lacks.  One that no other node has either may be an account of a database."""
+    own = account_of(inquiry.incident, inquiry.node, name)
+    others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
+    peer, good = next(((peer, row) for peer, row in others if row and row.exists), (None, None))
+    if own is None or own.exists or (needs_peer and not peer):
+        return None
+    words = {"account": name, "node": inquiry.node}
+    part = inquiry.fact(Phrase("{node} has no account {account}.", **words), own.source)
+    fix: tuple[str, ...] = (Phrase("Create the account {account} on {node}, or correct its name.", **words),)
+    if peer and good and good.uid is not None:
+        differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
+        part = inquiry.difference(differs, own.source, good.source)
+        fix = _create_account(inquiry, name, good.uid, peer)
+    verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
+    title = Phrase("the account {account} does not exist", **words)
+    return Fault(bearing if peer else max(bearing, Bearing.NAMED), name, title, (part,), fix, verify, "no-account")
+
+
+def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
+    """Return the step that creates an account with the UID that it has on `peer`, unless that is known to be taken."""
+    words = {"account": name, "node": inquiry.node, "peer": peer}
+    holder = next((row.name for row in system_of(inquiry.incident, inquiry.node).accounts if row.uid == uid), None)
+    if holder:
+        step = Phrase(
+            "Create {account} on {node} with a free UID; {uid}, its UID on {peer}, belongs to {holder}. If it owns shared data, give it the new UID on all nodes.",
+            uid=str(uid),
+            holder=holder,
+            **words,
+        )
+        return (step,)
+    step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", **words)
+    return inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
+
+
+def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
+    """Return the step that looks up the number of a group on another node, and creates the group."""
+    step = Phrase(
+        "Create the group {group} on {node}, with the same ID as on the other nodes:", group=name, node=inquiry.node
+    )
+    shown = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
+    return inquiry.here(step, *shown, units.ADD_GROUP.given(gid=None, name=name))
+
+
+def missing_package(inquiry: Inquiry) -> Fault | None:
+    """Return the package with the name of the agent or unit, if only the other node has it."""
+    wanted = (inquiry.trouble.agent_type or "").lower().removesuffix(".service")
+    names, installed = (
+        re.compile(_PACKAGES.get(wanted) or re.escape(wanted)),
+        packages_of(inquiry.incident, inquiry.node),
+    )
+    if not installed or any(map(names.fullmatch, installed)):
+        return None
+    package = next(filter(names.fullmatch, packages_of(inquiry.incident, inquiry.peers[0])), None)
+    return (
+        _to_install(inquiry, package, Bearing.NEARBY, *_only_on(inquiry, inquiry.peers[0], package))
+        if package
+        else None
+    )
+
+
+def _to_install(inquiry: Inquiry, package: str, bearing: Bearing, title: str, part: Part) -> Fault:
+    step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
+    fix = inquiry.here(step, *install_package(inquiry.incident, package))
+    return Fault(bearing, package, title, (part,), fix, kind="no-package")
+
+
+def _only_on(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
+    words = {"package": package, "peer": peer, "node": inquiry.node}
+    differs = Phrase("{peer} has the package {package}; {node} does not.", **words)
+    part = inquiry.difference(differs, packages_of(inquiry.incident, peer)[package].source)
+    return Phrase("the package {package} is not installed", **words), part
+
+
+def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
+    installed = packages_of(inquiry.incident, inquiry.node)
+    for peer in inquiry.peers[:1] if installed else ():
+        for package in packages_of(inquiry.incident, peer):
+            if package not in installed and _bearing(inquiry, package) is not None:
+                yield package, _only_on(inquiry, peer, package)
+
+
+def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
+    """Yield the packages that were removed for good after the resource last started on the node, and before it failed."""
+    since_us, failed_us = inquiry.worked_us, inquiry.trouble.time_us
+    latest = {change.package: change for change in system_of(inquiry.incident, inquiry.node).package_changes}
+    for package, change in latest.items():
+        if (
+            change.action == "removed"
+            and change.time_us
+            and since_us <= change.time_us <= (failed_us or change.time_us)
+        ):
+            words = {"package": package, "node": inquiry.node}
+            fact = Phrase("{package} is no longer installed on {node}.", **words)
+            yield package, (Phrase("the package {package} was removed", **words), inquiry.fact(fact, change.source))
+
+
+def _bearing(inquiry: Inquiry, package: str) -> Bearing | None:
+    """Return how a package belongs to a failure, by its name: no file says what the package held."""
+    if package.endswith(_NOT_NEEDED):
+        return None
+    words = set(_words(package))
+    own = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
+    for message in inquiry.messages:
+        is_library = any(_holds(package, library) for library in message.libraries)
+        is_of_program = package in _programs(message) or (own and all(map(is_program, message.paths)))
+        if is_library or (Error.MISSING in message.errors and is_of_program):
+            return Bearing.PROVED
+    said = {word for message in inquiry.messages for word in _words(message.words)} - _IN_MANY_NAMES
+    is_missed = inquiry.reports(Error.MISSING)
+    if (own and (words - own) & said) or (is_missed and words & said):
+        return Bearing.NAMED
+    return Bearing.NEARBY if own else None
+
+
+def _programs(message: Message) -> set[str]:
+    return {*message.names, *map(posixpath.basename, message.paths)}
+
+
+def _words(text: str) -> list[str]:
+    return [word for word in re.findall(r"[a-z]+", text.lower()) if len(word) >= _SHORTEST]
+
+
+def _plain(name: str) -> str:
+    return re.sub(r"[^a-z0-9]", "", name.lower())

@@ -1,0 +1,254 @@
+"""Finds the owner or mode that keeps a service from a path: one that differs from the other node, or denies its account."""
+
+import posixpath
+
+from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
+from ha_report.diagnosis.investigation.faults.service_config import service_lines
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.lines.named_things import Error
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.model.node_system import Account, PathStatus
+from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
+from ha_report.incident.nodes.node_paths import (
+    from_the_top,
+    has_fixed_content,
+    is_below,
+    is_program,
+    is_volatile,
+    provider_of,
+    rights_of,
+    status_of,
+    statuses_of,
+)
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.incident.results.finding import Part
+from ha_report.translation import Phrase
+
+# Not test_user and its like, with which an agent logs in to a database.
+OF_ACCOUNT = when_used(
+    r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
+)
+_RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
+_SHARED = when_used(
+    r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
+)
+_LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
+ANYBODY_RUNS = 0o111
+
+
+def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return the first part of a path whose owner or mode is in the way."""
+    way, account, closed = _way(inquiry, path), service_account(inquiry), _first_closed(inquiry, path)
+    has_other_uid = closed and account and _other_uid(inquiry, account, closed[0].path)
+    for status in () if has_other_uid else [closed[0]] if closed else reversed(way):
+        if fault := _unlike_peer(inquiry, status, bearing):
+            return fault
+    if closed and _SHARED.fullmatch(closed[0].path) and bearing is not Bearing.PROVED:
+        return None
+    return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
+
+
+def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
+    """Return a path that the service may use on the other node, but not on this one; `is_run` says that it is a program."""
+    there = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
+    own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, there.node))
+    if is_run and own and _nobody_runs(own) and good and (good.mode or 0) & ANYBODY_RUNS:
+        fault = _unlike_peer(inquiry, own, Bearing.NEARBY)
+        return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
+    closed = _first_closed(inquiry, path)
+    return _unlike_peer(inquiry, closed[0], Bearing.NEARBY) if closed and not _first_closed(there, path) else None
+
+
+def _way(inquiry: Inquiry, path: str) -> list[PathStatus]:
+    """Return the parts of a path whose owner and mode are known."""
+    statuses = (status_of(inquiry.incident, inquiry.node, part) for part in from_the_top(path))
+    return [status for status in statuses if status and status.exists and rights_of(status)]
+
+
+def _first_closed(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
+    """Return the first part of a path on which the service lacks permissions, and these."""
+    account = service_account(inquiry)
+    is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
+    lacking = ((status, _lacking(account, status, path, is_new=is_new)) for status in _way(inquiry, path))
+    return next(((status, bits) for status, bits in lacking if bits), None)
+
+
+def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return a program that nobody may run; agents report that it was not found."""
+    status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
+    return wrong_rights(inquiry, path, bearing) if status and status.exists and _lacking(None, status, path) else None
+
+
+def closed_program(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return the owner or mode that kept a file from being run, in whatever folder it is."""
+    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_rights(inquiry, path, Bearing.PROVED)
+    return fault or (_closed(inquiry, None, status, ENTER, Bearing.PROVED) if status and _nobody_runs(status) else None)
+
+
+def _nobody_runs(status: PathStatus) -> bool:
+    return status.mode is not None and not status.mode & ANYBODY_RUNS
+
+
+def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return the first part of a path that the account of the service may not use."""
+    closed = _first_closed(inquiry, path)
+    bearing = Bearing.NAMED if inquiry.reports(Error.DENIED) else Bearing.NEARBY
+    return _closed(inquiry, service_account(inquiry), *closed, bearing) if closed else None
+
+
+def foreign_entries(inquiry: Inquiry) -> Fault | None:
+    """Return the entries in a data folder of the service that another account owns, and keeps it from writing."""
+    account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
+    if account is None or account.uid == 0:
+        return None
+    paths = [path for message in inquiry.messages for path in message.paths]
+    rows = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
+    for row in rows:
+        folder = status_of(inquiry.incident, inquiry.node, row.folder)
+        is_meant = any(is_below(path, row.folder) for path in paths) or not paths
+        if is_meant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
+            words = {"path": row.folder, "owner": row.owner, "account": account.name, "node": inquiry.node}
+            fact = Phrase(
+                "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
+                count=sum(each.number for each in rows if (each.folder, each.owner) == (row.folder, row.owner)),
+                **words,
+            )
+            part = inquiry.fact(fact, row.source)
+            if unlike := _other_uid(inquiry, account, row.folder):
+                return unlike._replace(parts=(part, *unlike.parts))
+            title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
+            step = Phrase("Make {account} the owner of these files on {node}:", **words)
+            fix = inquiry.here(step, repairs.GIVE_ALL_TO.given(**words))
+            return Fault(Bearing.NAMED, row.folder, title, (part,), fix)
+    return None
+
+
+@per_inquiry  # each path in the configuration asks for it
+def service_account(inquiry: Inquiry) -> Account | None:
+    """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
+    incident, node = inquiry.incident, inquiry.node
+    settings = {**defaults_of(incident, inquiry.trouble), **inquiry.parameters}
+    names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
+    if unit := unit_name(inquiry.trouble.agent):
+        names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
+    names += [found[1] for line in service_lines(inquiry) if (found := _RUNS_AS.fullmatch(line.text))]
+    owners = {status.owner: status for status in statuses_of(incident, node).values()}
+    by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
+    for name in dict.fromkeys(names or by_name):
+        account = account_of(incident, node, name)
+        if account is None and name in owners:
+            return Account(name, exists=True, source=owners[name].source, uid=0 if name == "root" else None)
+        if account and account.exists:
+            return account
+    return None
+
+
+def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
+    """Return the permissions that the service needs on the way to `path`, and lacks; with `is_new` it has to create that."""
+    if status.kind == "file" and is_program(path):
+        is_closed = not (status.mode or 0) & ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
+        return ENTER if is_closed else 0
+    if account is None:
+        return 0
+    needed = [ENTER] if status.kind == "directory" else []
+    if status.path == path:
+        needed += [READ] if has_fixed_content(path) else [READ, WRITE]
+    elif is_new and status.path == posixpath.dirname(path) and not has_fixed_content(path):
+        needed.append(WRITE)
+    return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
+
+
+def _unlike_peer(inquiry: Inquiry, own: PathStatus, bearing: Bearing) -> Fault | None:
+    statuses = ((peer, status_of(inquiry.incident, peer, own.path)) for peer in inquiry.peers)
+    peer, good = next(((peer, status) for peer, status in statuses if status and rights_of(status)), (None, own))
+    if rights_of(good) == rights_of(own) or inquiry.is_as_before(own):
+        return None
+    words = {"path": own.path, "node": inquiry.node, "peer": peer}
+    owners = [f"{status.owner}:{status.group}" for status in (own, good)]
+    modes = [f"{status.mode:03o}" for status in (own, good)]
+    commands = []
+    if modes[0] != modes[1]:
+        title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
+        commands.append(repairs.SET_MODE.given(mode=modes[1], path=own.path))
+    if owners[0] != owners[1]:
+        title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
+        commands.insert(0, repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=own.path))
+    differs = Phrase(
+        "{path} is {own} on {node}, and {good} on {peer}.", own=rights_of(own), good=rights_of(good), **words
+    )
+    step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
+    part = inquiry.difference(differs, own.source, good.source)
+    return _fault(inquiry, own, bearing, title, part, (step, *commands))
+
+
+def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: int, bearing: Bearing) -> Fault:
+    """Return the fault that no other node shows; a file that others own may be theirs for a reason."""
+    letters = "".join(letter for bit, letter in _LETTERS.items() if bits & bit)
+    words = {"path": own.path, "node": inquiry.node, "account": account.name if account else ""}
+    fact = Phrase(
+        "On {node}, {path} belongs to {owner} and has mode {mode}.",
+        owner=f"{own.owner}:{own.group}",
+        mode=f"{own.mode:03o}",
+        **words,
+    )
+    fix: tuple[str, ...]
+    if account is None or (own.kind == "file" and bits == ENTER):
+        title = Phrase("{path} is not executable", **words)
+        fix = Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.given(mode="a+x", path=own.path)
+    else:
+        title = Phrase("the permissions of {path} deny {account} access", **words)
+        step = Phrase("Give {account} access to {path} on {node}:", **words)
+        if own.owner != account.name:
+            step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
+        fix = step, *_opened(account, own, letters)
+        if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
+            fault = _fault(inquiry, own, bearing, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
+            return fault._replace(parts=(*fault.parts, *unlike.parts))
+    return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)
+
+
+def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
+    """Return that a path is on shared storage, and that the account has another number on another node."""
+    incident = inquiry.incident
+    for node in cluster_nodes(incident) if provider_of(incident, path, inquiry.resource) else ():
+        other = account_of(incident, node, account.name)
+        if other and None not in (other.uid, account.uid) and other.uid != account.uid:
+            words = {"account": account.name, "node": inquiry.node, "peer": node, "path": path}
+            numbers = {"own": str(account.uid), "other": str(other.uid)}
+            differs = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
+            step = Phrase(
+                "Give {account} the same user ID on all nodes. Do not change the owner of {path} before that: it is on"
+                " shared storage, so a new owner would lock {peer} out.",
+                **words,
+            )
+            title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
+            parts = (inquiry.difference(differs, account.source, other.source),)
+            return Fault(Bearing.NAMED, path, title, parts, (step,))
+    return None
+
+
+def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
+    owned = own._replace(owner=account.name)
+    still_closed = any(
+        is_allowed(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
+    )
+    return (
+        *([repairs.GIVE_TO.given(owner=account.name, path=own.path)] if own.owner != account.name else ()),
+        *([repairs.SET_MODE.given(mode=f"u+{letters}", path=own.path)] if still_closed else ()),
+    )
+
+
+def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part: Part, fix: tuple[str, ...]) -> Fault:
+    if _SHARED.fullmatch(own.path):
+        step = Phrase(
+            "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
+            path=own.path,
+            node=inquiry.node,
+        )
+        fix = (step,)
+    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
+    return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")

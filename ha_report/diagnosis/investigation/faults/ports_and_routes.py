@@ -1,0 +1,210 @@
+"""Faults of the network that a service needs: a port that is taken, a missing route, address or host name."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
+from ha_report.diagnosis.advice.tools_and_versions import has_systemd
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.service_config import service_lines, where_set
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.lookups import configurations, resource_of
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model.configuration import ListeningPort, Route
+from ha_report.incident.model.core import has_name
+from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
+from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.translation import Phrase
+
+_LISTENS = when_used(r"(?i)listen|bind|port\b")
+_OF_CLIENT = when_used(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
+_UNREACHABLE = when_used(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
+_DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
+
+
+def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield what is wrong with each port, address and host name that a message or a parameter names."""
+    yield from _ports(inquiry)
+    for bearing, text in inquiry.texts(Error.UNRESOLVED):
+        yield from (unresolved(inquiry, name, bearing) for name in text.names)
+    network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
+    if network is None or not network.is_whole or not network.routes:
+        return
+    for bearing, text in inquiry.texts(Error.NOT_LOCAL):
+        yield from (_not_local(inquiry, network, ip) for ip in text.addresses if bearing is Bearing.PROVED)
+    is_unreachable = any(_UNREACHABLE.search(message.words) for message in inquiry.messages)
+    for bearing, text in inquiry.texts(Error.NO_ANSWER):
+        for ip in _destinations(inquiry, text):
+            yield _no_route(inquiry, network, ip, Bearing.PROVED if is_unreachable else max(bearing, Bearing.NAMED))
+
+
+def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield who has a port that the service wants to listen on; a client names ports that should be taken."""
+    named = {
+        port: bearing
+        for bearing, text in reversed([*inquiry.texts(Error.IN_USE)])
+        for port in text.ports
+        if bearing is Bearing.PROVED or (bearing is Bearing.NAMED and not _OF_CLIENT.search(text.words))
+    }
+    if not named and inquiry.reports(Error.IN_USE):
+        own = (value for name, value in inquiry.parameters.items() if name.endswith("port") and value.isdecimal())
+        settings = (Message(line.text) for line in service_lines(inquiry) if _LISTENS.match(line.text))
+        others = (port for text in (*inquiry.context, *settings) for port in text.ports)
+        named = dict.fromkeys((*map(int, own), *others), Bearing.NAMED)
+    return (_port_taken(inquiry, port, bearing) for port, bearing in named.items())
+
+
+def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
+    holder = listener_on(inquiry.incident, inquiry.node, port)
+    if holder is None or not holder.process:
+        return None
+    process = f"{holder.process} (pid {holder.pid})" if holder.pid else holder.process
+    words = {"process": process, "node": inquiry.node, "port": port}
+    fact = Phrase("{process} was still using the port on {node} when the logs were collected.", **words)
+    verify = inquiry.here(
+        Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
+    )
+    title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
+    return Fault(
+        bearing, str(port), title, (inquiry.fact(fact, holder.source),), free_port(inquiry, holder, process), verify
+    )
+
+
+def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[str, ...]:
+    """Return how to take a port from the process that has it; systemd itself holds those of socket units."""
+    words = {"process": process, "node": inquiry.node, "port": str(holder.port)}
+    if holder.pid == 1:
+        step = Phrase(
+            "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
+        )
+        return inquiry.here(step, system.SOCKET_UNITS)
+    if holder.pid and has_systemd(inquiry.incident):
+        step = Phrase(
+            "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
+            **words,
+        )
+        return inquiry.here(step, system.UNIT.given(unit=str(holder.pid)))
+    step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
+    return inquiry.here(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
+
+
+def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
+    """Return a host name that /etc/hosts of the node lacks, and that of another node has."""
+    incident, node = inquiry.incident, inquiry.node
+    if not system_of(incident, node).hosts or host_entry(incident, node, name):
+        return None
+    for peer in inquiry.peers:
+        if (entry := host_entry(incident, peer, name)) and name.partition(".")[0] != peer:
+            words = {"name": name, "node": node, "peer": peer}
+            title = Phrase("the name {name} does not resolve", **words)
+            if bearing is not Bearing.PROVED:
+                title = Phrase("the name {name} is missing from /etc/hosts", **words)
+            differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words)
+            parts = (inquiry.difference(differs, entry.source),)
+            add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
+            fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
+            verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
+            return Fault(bearing, name, title, parts, fix, verify, "no-host-name")
+    return None
+
+
+def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
+    """Return why a service cannot listen on an address."""
+    incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
+    if network.holds(str(ip)) or inquiry.node != inquiry.trouble.node:
+        return None
+    words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.resource}
+    own = sysctl_of(incident, inquiry.node, name)
+    for peer in inquiry.peers:
+        if own and (good := sysctl_of(incident, peer, name)) and (own.value, good.value) == ("0", "1"):
+            title = Phrase("it listens on {address} before the node has that address, and {name} is 0", **words)
+            differs = Phrase("{name} is 1 on {peer}, and 0 on {node}.", peer=peer, **words)
+            fix = inquiry.here(
+                Phrase("Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", **words),
+                repairs.SET_SYSCTL.given(setting=f"{name}=1"),
+            )
+            return Fault(Bearing.PROVED, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
+    names = dict.fromkeys(each.id for configuration in configurations(incident) for each in configuration.resources)
+    latest = filter(None, (resource_of(incident, name) for name in names))
+    owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
+    title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
+    if owner is None:
+        fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
+        fix = (Phrase("Correct the address in the configuration of {resource} on {node}.", **words),)
+        line = next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None)
+        parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
+        return Fault(Bearing.PROVED, str(ip), title, parts, fix)
+    begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
+    stays = (stay for stay in stays_of(incident, owner.id) if stay.node == inquiry.node)
+    was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
+    if was_running or all(is_tied(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
+        return None  # no constraint is missing
+    fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
+    step = Phrase(
+        "Have {owner} start before {resource}, on the same node. These are the constraints:", owner=owner.id, **words
+    )
+    fix = step, constraints_of(incident, inquiry.resource)
+    return Fault(Bearing.PROVED, str(ip), title, (inquiry.fact(fact, owner.source),), fix)
+
+
+def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
+    yield from text.addresses
+    entries = filter(None, (host_entry(inquiry.incident, inquiry.node, name) for name in text.names))
+    yield from (ip for entry in entries if (ip := ip_of(entry.address)) and not ip.is_loopback)
+
+
+def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) -> Fault | None:
+    if network.holds(str(ip)):
+        return None
+    words = {"address": str(ip), "node": inquiry.node}
+    title = Phrase("there is no route to {address}", **words)
+    verify = inquiry.here(Phrase("This must print a route:"), repairs.ROUTE_TO.given(ip=str(ip)))
+    if dead_end := _dead_end(network, ip):
+        kind, _, destination = dead_end.destination.partition(" ")
+        fact = Phrase("{node} has the route {route}, which discards packets.", route=dead_end.destination, **words)
+        step = Phrase("Unless it is wanted, delete that route on {node}:", **words)
+        fix = inquiry.here(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
+        return Fault(bearing, str(ip), title, (inquiry.fact(fact, dead_end.source),), fix, verify)
+    own = route_to(network, ip)
+    if own and own.destination != "default":
+        return None
+    for peer in inquiry.peers:
+        other = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
+        good = route_to(other, ip) if other else None
+        if other and good in routes_to_others(other) and good and not (own and good.destination == "default"):
+            words |= {"network": good.destination, "peer": peer}
+            differs = Phrase("{peer} has a route to {network}; {node} does not.", **words)
+            title = Phrase("the route to {network} is missing", **words) if own else title
+            part = inquiry.difference(differs, good.source)
+            bearing = max(bearing, Bearing.NAMED) if own else bearing
+            return Fault(bearing, str(ip), title, (part,), _route_as(inquiry, good), verify)
+    if own or bearing is Bearing.NEARBY:
+        return None
+    part = inquiry.fact(Phrase("No route of {node} leads to {address}.", **words), network.routes[0].source)
+    step = Phrase("If {address} is right, add a route to it on {node}.", **words)
+    return Fault(bearing, str(ip), title, (part,), (step,), verify)
+
+
+def _dead_end(network: NodeNetwork, ip: Ip) -> Route | None:
+    """Return the route that discards packets to an address, if no other is as specific.
+
+    One for "default" is the last resort of IPv6 on old kernels, or of a VRF; a route does not tell its table.
+    """
+    plain = {
+        route._replace(destination=route.destination.partition(" ")[2]): route
+        for route in network.routes
+        if route.destination.startswith(_DEAD_ENDS) and not route.destination.endswith("default")
+    }
+    best = route_to(replace(network, routes=[*network.routes, *plain]), ip)
+    return plain.get(best) if best else None
+
+
+def _route_as(inquiry: Inquiry, good: Route) -> tuple[str, ...]:
+    words = {"node": inquiry.node, "network": good.destination}
+    if good.gateway is None:
+        return (Phrase("Set up an address in {network} on {node}, as on the other node.", **words),)
+    step = Phrase("Add the route on {node}, and put it in the network configuration to make it persistent:", **words)
+    return inquiry.here(step, repairs.ADD_ROUTE.given(network=good.destination, gateway=good.gateway))

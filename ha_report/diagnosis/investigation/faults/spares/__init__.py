@@ -1,0 +1,1 @@
+"""Tests whether a spare node has everything that a service needs."""

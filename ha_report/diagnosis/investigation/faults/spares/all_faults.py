@@ -1,0 +1,74 @@
+"""All that is in the way of a service on a spare node: the faults of a start, and the needs that the node does not meet."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, runs_elsewhere, start_faults, with_doubts
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
+from ha_report.diagnosis.investigation.faults.spares.endpoints import endpoint_faults
+from ha_report.diagnosis.investigation.faults.spares.file_contents import content_faults
+from ha_report.diagnosis.investigation.faults.spares.missing_files import file_faults
+from ha_report.diagnosis.investigation.faults.spares.network import network_faults
+from ha_report.diagnosis.investigation.faults.spares.system import system_faults, unit_need_faults
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.need_tests import are_needs_tested
+from ha_report.incident.nodes.node_paths import is_below
+from ha_report.translation import Phrase
+
+_DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
+_EXPLAIN_ALL_ELSE = ("no-agent", "unit-masked", "no-account")
+
+
+@per_incident
+def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
+    """Return one fault for each thing, those first that make the start fail for certain."""
+    declared, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
+    if inquiry is None or not runs_elsewhere(inquiry):
+        return declared
+    faults: list[Fault | None] = [*network_faults(inquiry), *system_faults(inquiry)]
+    if are_needs_tested(incident, resource, inquiry.peers[0], node):
+        declared = tuple(fault for fault in declared if fault.rc or fault.kind not in _DECIDED_BY_TESTS)
+        faults = [*_unmet_needs(inquiry), *faults]
+    absent = with_doubts(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
+    return _distinct((*absent, *(fault for fault in faults if fault and fault.kind != "no-path"), *declared))
+
+
+def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
+    if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
+        return
+    for fault in _distinct(filter(None, _unmet_needs(inquiry))):
+        is_named = any(fault.thing in message.words for message in inquiry.messages)
+        yield fault._replace(bearing=Bearing.NAMED, title=_title(fault)) if is_named or fault.rc else fault
+
+
+def _title(fault: Fault) -> str:
+    """Return the clause for a finding's title; for other kinds, the service's own message is the better one."""
+    titles = {
+        "no-path": Phrase("{path} is missing", path=fault.thing),
+        "no-address": Phrase("it is set to listen on {address}, which this node does not have", address=fault.thing),
+        "kernel-setting": Phrase("{name} keeps it from listening", name=fault.thing),
+    }
+    return titles.get(fault.kind, fault.title)
+
+
+def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:
+    service = SpareComparison(inquiry)
+    for find in (file_faults, content_faults, endpoint_faults, unit_need_faults):
+        yield from find(service)
+
+
+def _distinct(faults: Iterable[Fault]) -> tuple[Fault, ...]:
+    """Return the faults without those that follow from another: the same thing, the same fix, or a missing directory."""
+    ordered = sorted(faults, key=lambda fault: fault.rc is None)
+    if basic := [fault for fault in ordered if fault.kind in _EXPLAIN_ALL_ELSE and fault.rc]:
+        return (basic[0],)
+    closed = [fault.thing for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
+    found: dict[str, Fault] = {}
+    for fault in ordered:
+        is_repeat = (
+            fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
+        )
+        if not is_repeat and not any(is_below(fault.thing, folder) for folder in closed if folder != fault.thing):
+            found.setdefault(fault.thing, fault)
+    return tuple(found.values())

@@ -1,0 +1,215 @@
+"""Tests the addresses, ports and host names of a service on a spare, and the kernel settings on which they depend."""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import repairs
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
+from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.ip_addresses import addresses
+from ha_report.incident.cluster_config.lookups import known_nodes
+from ha_report.incident.model.configuration import ListeningPort
+from ha_report.incident.model.node_system import Need
+from ha_report.incident.nodes.node_lookups import listeners_on, sysctl_of
+from ha_report.incident.nodes.node_network import ip_of, network_at
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import ports_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.incident.wording.phrases import listed
+from ha_report.translation import Phrase
+
+_NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
+_FIRST_OPEN_PORT = "net.ipv4.ip_unprivileged_port_start"
+_NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
+
+
+def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
+    """Yield what keeps the service from listening where it does at home, or from finding its servers."""
+    ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
+    bound = {port.address for port in ports}
+    for need in _hosts_for_spare(service):
+        address = next(iter(_resolved(service, need)), "")
+        is_bound = need.kind == "binds" or any(
+            port.address == address and _port(need) in (None, port.port) for port in ports
+        )
+        yield _other_resolution(service, need) or (
+            _foreign_address(service, need, address, bound) if is_bound else None
+        )
+    for port in ports:
+        yield _forbidden_by_kernel(service, port) or _port_not_configured(service, port)
+    yield from _other_servers(service)
+    yield from _local_servers(service)
+
+
+def _host(need: Need) -> str:
+    return need.word(0).partition(":")[0]
+
+
+def _port(need: Need) -> int | None:
+    port = need.word(0).partition(":")[2][:5]
+    return int(port) if port.isdecimal() else None
+
+
+def _file(need: Need) -> str:
+    return need.word(1) if need.word(1).startswith("/") else Phrase("a parameter or the unit")
+
+
+def _hosts_for_spare(service: SpareComparison) -> list[Need]:
+    """Return the hosts that the spare's configuration names; a node records only the names that it can resolve."""
+    with_unknown_names = {need.thing for need in service.on_spare("unresolved")}
+    inherited = [
+        need
+        for need in service.at_home("host", "binds")
+        if not service.has_own_version(need.word(1)) or (need.word(1) in with_unknown_names and not ip_of(_host(need)))
+    ]
+    return [*service.on_spare("host", "binds"), *inherited]
+
+
+def _resolved(service: SpareComparison, need: Need) -> list[str]:
+    row = service.spare.row("address", _host(need))
+    return [word for word in (row.thing.split() if row else [_host(need)]) if ip_of(word)]
+
+
+def _holds(service: SpareComparison, node: str, address: str) -> bool:
+    """Say whether an address is a node's own, and stays there."""
+    network = network_at(service.incident, node, None)
+    is_moving = any(address == other for _, other in addresses(service.incident))
+    return address.startswith("127.") or bool(network and ip_of(address) and network.holds(address) and not is_moving)
+
+
+def _is_node(service: SpareComparison, host: str) -> bool:
+    nodes = known_nodes(service.incident)
+    return any(host.partition(".")[0] == node.partition(".")[0] or _holds(service, node, host) for node in nodes)
+
+
+def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
+    name = _host(need)
+    own, good = service.spare.row("address", name), service.home.row("address", name)
+    if own is None or good is None or not ip_of(good.word(1)) or name == "localhost" or _is_node(service, name):
+        return None
+    is_each_own = _holds(service, service.nodes["node"], own.word(1)) and _holds(
+        service, service.nodes["peer"], good.word(1)
+    )
+    if is_each_own or not set(own.thing.split()[1:]).isdisjoint(good.thing.split()[1:]):
+        return None
+    words = {"name": name, "own": own.word(1), "good": good.word(1), **service.nodes}
+    sentence = Phrase("{name} resolves to {good} on {peer}, but does not resolve on {node}.", **words)
+    is_certain = own.word(1) == "none"
+    if ip_of(own.word(1)):
+        sentence = Phrase("{name} resolves to {own} on {node}, and to {good} on {peer}.", **words)
+        # A name server may rotate its answers.
+        is_certain = any(row.address == own.word(1) for row in system_of(service.incident, service.inquiry.node).hosts)
+    step = Phrase("Correct /etc/hosts or the name servers of {node}.", **words)
+    return service.fault("no-name", name, sentence, [own.source, good.source], step, is_certain=is_certain)
+
+
+def _foreign_address(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
+    """Return an address to listen on that the spare will not have."""
+    ip, node = ip_of(address), service.inquiry.node
+    if ip is None or ip.is_unspecified or ip.is_loopback or ip.is_multicast or _holds(service, node, address):
+        return None
+    providers = [resource.id for resource, other in addresses(service.incident) if other == address]
+    is_ordered = any(is_tied(service.incident, "order", service.inquiry.resource, name) for name in providers)
+    if is_ordered or network_at(service.incident, node, None) is None:
+        return None
+    words = {"file": _file(need), "address": address, **service.nodes}
+    if _holds(service, service.nodes["peer"], address):
+        sentence = Phrase("On {node}, {file} makes the service listen on {address}, which only {peer} has.", **words)
+    elif providers or address in bound:
+        return (
+            _kernel_setting(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
+        )
+    elif all(_host(need) != _host(other) for other in service.at_home("binds")):
+        sentence = Phrase(
+            "On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words
+        )
+    else:
+        return None
+    step = Phrase("Use the service's cluster address there, or that of {node}.", **words)
+    return service.fault("no-address", address, sentence, [need.source], step)
+
+
+def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
+    """Return a kernel setting on the spare and at home; -1 where it is not known."""
+    rows = (sysctl_of(service.incident, node, name) for node in service.nodes.values())
+    return tuple(int(row.value[:20]) if row and row.value.isdecimal() else -1 for row in rows)
+
+
+def _forbidden_by_kernel(service: SpareComparison, port: ListeningPort) -> Fault | None:
+    own, good = _sysctls(service, _FIRST_OPEN_PORT)
+    unit = unit_on(service.incident, service.inquiry.node, unit_name(service.inquiry.trouble.agent) or "")
+    is_privileged = service.starts_as_root or "cap_net_bind_service" in unit.words("AmbientCapabilities")
+    if 0 <= good <= port.port < own and not is_privileged:
+        return _kernel_setting(service, _FIRST_OPEN_PORT, f"{port.address}:{port.port}")
+    if port.address == "[::1]" and _sysctls(service, _NO_IPV6) == (1, 0):  # many servers go on with IPv4 alone
+        return _kernel_setting(service, _NO_IPV6, port.address)._replace(rc=None)
+    return None
+
+
+def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault:
+    own, good = _sysctls(service, name)
+    words = {"name": name, "own": str(own), "good": str(good), "endpoint": endpoint, **service.nodes}
+    sentence = Phrase(
+        "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
+    )
+    row = sysctl_of(service.incident, service.inquiry.node, name)
+    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={good}")
+    return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
+
+
+def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault | None:
+    need = next((need for need in service.at_home("port") if need.number(0) == port.port), None)
+    if (
+        need is None
+        or not service.has_own_version(need.word(1))
+        or any(row.number(0) == port.port for row in service.on_spare("port"))
+    ):
+        return None
+    words = {"file": _file(need), "port": str(port.port), **service.nodes}
+    sentence = Phrase(
+        "The service listens on port {port}, which {file} sets on {peer}. Nothing sets it on {node}.", **words
+    )
+    step = Phrase("If clients use that port, set it on {node}, too.", **words)
+    return service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
+
+
+def _other_servers(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the files that name other servers on the spare.  Nodes may name themselves, or each other."""
+    good, own = (
+        {
+            need.thing: need
+            for need in rows
+            if (_port(need) and _host(need).startswith(("127.", "localhost"))) or not _is_node(service, _host(need))
+        }
+        for rows in (service.at_home("host"), service.on_spare("host"))
+    )
+    for need in (need for text, need in good.items() if text not in own and service.has_other_settings(need.word(1))):
+        others = [row.word(0) for text, row in own.items() if text not in good and row.word(1) == need.word(1)]
+        if _resolved(service, need) and any(row.thing == need.word(1) for row in service.on_spare("unresolved")):
+            others = others or [Phrase("a host that does not resolve")]
+        if others:
+            words = {"file": _file(need), "good": need.word(0), "own": listed(others), **service.nodes}
+            sentence = Phrase("{file} names {good} on {peer}, but {own} on {node}.", **words)
+            step = Phrase("Correct it on {node}, unless both are valid.", **words)
+            yield service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
+
+
+def _local_servers(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the servers on the home itself that the service uses, and that neither the cluster nor the spare runs."""
+    incident, home, node = service.incident, service.inquiry.peers[0], service.inquiry.node
+    managed = {need.number(0) for need in system_of(incident, home).needs if need.kind == "process"}
+    for need in service.at_home("peer", "host"):
+        port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
+        server = next(iter(listeners_on(incident, home, port)), None) if port else None
+        if (
+            server
+            and server.pid not in managed
+            and listeners_on(incident, node)
+            and not listeners_on(incident, node, port)
+        ):
+            words = {"process": server.process or "?", "endpoint": need.word(0), **service.nodes}
+            sentence = Phrase("The service uses {process} at {endpoint}, where nothing listens on {node}.", **words)
+            step = Phrase("Start that server on {node}, unless it starts with the service.", **words)
+            yield service.fault(
+                "no-route", f"port {port}", sentence, [need.source, server.source], step, is_certain=False
+            )

@@ -1,0 +1,193 @@
+"""Differences in the content of a spare's files that touch a need: secrets, certificates, scripts and releases."""
+
+from collections.abc import Iterator
+from itertools import product
+
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.spares.comparison import (
+    NAMES_CHECKSUM,
+    SECRETS_CHECKSUM,
+    VALUES_CHECKSUM,
+    SpareComparison,
+)
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.feature_release import feature_release
+from ha_report.incident.nodes.node_lookups import packages_of
+from ha_report.incident.nodes.service_needs import certificates_of
+from ha_report.incident.wording.phrases import date_and_clock
+from ha_report.translation import Phrase
+
+_SYNTAX_RULES = {
+    "bracket": Phrase("unbalanced brackets"),
+    "quote": Phrase("an unclosed quotation mark"),
+    "terminator": Phrase("a line without a semicolon"),
+    "assignment": Phrase("a line that assigns nothing"),
+}
+
+
+def content_faults(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the faults; no step shows the content of a file."""
+    for find in (
+        _rejected_configurations,
+        _broken_syntax,
+        _missing_settings,
+        _other_spellings,
+        _other_secrets,
+        _odd_pairs,
+        _expired,
+        _carriage_returns,
+        _modules_not_loaded,
+        _older_releases,
+    ):
+        yield from find(service)
+
+
+def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the differing files that the service's own test accepts only at home."""
+    for path in filter(service.has_other_settings, service.digests):
+        own, good = service.spare.row("config-test", path), service.home.row("config-test", path)
+        if own and good and (own.word(1), good.word(1)) == ("1", "0"):
+            words = {"path": path, "program": own.word(2), **service.nodes}
+            sentence = Phrase("{path} differs on {node}, and the configuration test of {program} rejects it.", **words)
+            step = Phrase("Run that test on {node}, and correct what it reports.", **words)
+            needs_storage = any(service.spare.is_provided(need.word(0)) for need in service.paths)
+            yield service.fault("other-content", path, sentence, [own.source], step, is_certain=not needs_storage)
+
+
+def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the files that break a rule of syntax which they keep at home."""
+    at_home = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
+    for need in service.on_spare("syntax"):
+        path, *broken = need.thing.split()
+        flaws = [
+            flaw for rule, flaw in _SYNTAX_RULES.items() if rule in broken and rule not in at_home.get(path, broken)
+        ]
+        if flaws:
+            words = {"path": path, "flaw": flaws[0], **service.nodes}
+            sentence = Phrase("{path} has {flaw} on {node}, but not on {peer}.", **words)
+            step = Phrase("Run the service's own configuration test on {node}.", **words)
+            yield service.fault("other-content", path, sentence, [need.source], step, is_certain=False)
+
+
+def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the settings that the service's script looks up, if the spare has the same script and does not set them."""
+    settings = {need.word(0) for need in service.at_home("syntax")}
+    scripts = [need.word(0) for need in service.at_home("program", "module", "names") if need.word(0) not in settings]
+    own = {need.word(0) for need in service.on_spare("setting")}
+    read_at_home = {need.word(0) for need in service.at_home("digest")}
+    if any(
+        path in read_at_home and (path not in service.digests or service.has_other_settings(path)) for path in scripts
+    ):
+        return
+    for need in service.at_home("setting"):
+        if need.word(0) not in own and service.has_own_version(need.word(1)):
+            file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
+            words = {"name": need.word(0), "file": file, **service.nodes}
+            sentence = Phrase("The service looks up {name}, which {file} sets on {peer}, but not on {node}.", **words)
+            yield service.fault(
+                "other-setting", file, sentence, [need.source], Phrase("Set it on {node}.", **words), is_certain=False
+            )
+
+
+def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the files that have the same values under other names, as after an edit that was mistyped on one node."""
+    for path, (good, own) in service.digests.items():
+        has_same_values = good.word(VALUES_CHECKSUM) == own.word(VALUES_CHECKSUM)
+        if has_same_values and good.word(NAMES_CHECKSUM) != own.word(NAMES_CHECKSUM):
+            words = {"path": path, **service.nodes}
+            sentence = Phrase(
+                "{path} has the same values on {node} and {peer}, but a setting's name differs. It may be misspelt.",
+                **words,
+            )
+            step = Phrase("Compare the two files.")
+            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+
+
+def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
+    for path, (good, own) in service.digests.items():
+        if good.word(SECRETS_CHECKSUM) != own.word(SECRETS_CHECKSUM):
+            words = {"path": path, **service.nodes}
+            sentence = Phrase(
+                "A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words
+            )
+            step = Phrase("Give {node} the one that {peer} uses.", **words)
+            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+
+
+def _odd_pairs(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the certificates that belong to a key file at home, but not on the spare."""
+    own = {need.word(1): need for need in service.on_spare("key", "certified")}
+    for pair in product(service.at_home("certified"), service.at_home("key")):
+        certificate, key = (own.get(need.word(1)) for need in pair)
+        if certificate and key and pair[0].word(0) == pair[1].word(0) and certificate.word(0) != key.word(0):
+            words = {"path": certificate.word(1), "key": key.word(1), **service.nodes}
+            sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
+            step = Phrase("Install a certificate together with its own key on {node}.", **words)
+            yield service.fault("other-content", key.word(1), sentence, [certificate.source, key.source], step)
+
+
+def _expired(service: SpareComparison) -> Iterator[Fault]:
+    for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
+        if end_us < (service.incident.window_us[1] or 0):
+            words = {"path": path, "time": date_and_clock(end_us), **service.nodes}
+            sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
+            step = Phrase("Install a valid certificate with its key on {node}.", **words)
+            yield service.fault("expired", path, sentence, [source], step, is_certain=False)
+
+
+def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
+    programs = {need.word(0) for need in service.on_spare("program")} - {need.thing for need in service.at_home("crlf")}
+    for need in service.on_spare("crlf"):
+        if need.thing in programs:
+            sentence = Phrase(
+                "On {node}, {path} has CRLF line endings, so its interpreter is not found.",
+                path=need.thing,
+                **service.nodes,
+            )
+            yield service.fault(
+                "other-content", need.thing, sentence, [need.source], Phrase("Remove the carriage returns.")
+            )
+
+
+def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
+    loaded = {need.word(0) for need in service.at_home("code")} - {need.word(0) for need in service.on_spare("names")}
+    for need in service.at_home("names"):
+        if need.word(0) in loaded and need.word(0).endswith(".so") and service.has_own_version(need.word(1)):
+            words = {"module": need.word(0).rpartition("/")[2], "path": need.word(1), **service.nodes}
+            sentence = Phrase(
+                "Only {peer} loads {module}, by {path}. That matters if a setting on {node} uses it.", **words
+            )
+            step = Phrase("Enable the module on {node}.", **words)
+            yield service.fault("no-library", need.word(0), sentence, [need.source], step, is_certain=False)
+
+
+def other_releases(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
+    """Yield the packages of the service's code whose versions differ: name, the spare's version, the home's, and its line."""
+    own, good = (packages_of(service.incident, node) for node in service.nodes.values())
+    paths = (need.word(0) for need in service.at_home("program", "module", "code"))
+    for name in dict.fromkeys(row.word(1) for path in paths if (row := service.home.row("package", path))):
+        if name in own and name in good and own[name].value != good[name].value:
+            yield name, own[name].value, good[name].value, own[name].source
+    versions = dict(_distribution(need.word(0)) for need in service.at_home("distribution"))
+    for need in service.on_spare("distribution"):
+        name, version = _distribution(need.word(0))
+        if versions.get(name, version) != version and name not in ("pip", "setuptools", "wheel"):
+            yield name, version, versions[name], need.source
+
+
+def _distribution(directory: str) -> tuple[str, str]:
+    name, _, version = directory.removesuffix(".dist-info").partition("-")
+    return name, version
+
+
+def _older_releases(service: SpareComparison) -> Iterator[Fault]:
+    by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one of the packages of a source
+    for name, own, good, source in by_versions.values():
+        if feature_release(own) < feature_release(good):
+            words = {"package": name, "own": own, "good": good, **service.nodes}
+            sentence = Phrase(
+                "{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.",
+                **words,
+            )
+            step = Phrase("Upgrade {package} on {node}.", **words)
+            yield service.fault("no-package", name, sentence, [source], step, is_certain=False)

@@ -1,0 +1,160 @@
+"""What is in the way in the network of a spare node: links, ports in use, the firewall and routes."""
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+
+from ha_report.diagnosis.advice import networking
+from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults, free_port
+from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
+from ha_report.incident.cluster_config.lookups import agent_type, configurations, machine_facts
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.model.configuration import Interface, ListeningPort
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.nodes.need_tests import need_tests_on
+from ha_report.incident.nodes.node_lookups import listeners_on
+from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import hosts_named, needs_of, ports_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.translation import Phrase
+
+
+def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield what keeps the service from listening on the node, its clients from reaching it, or it from its servers."""
+    if inquiry.trouble.agent_type in ADDRESS_AGENTS:
+        yield _link(inquiry)
+        yield _firewall(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
+        return
+    for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
+        yield _taken(inquiry, port)
+        yield _firewall(inquiry, str(port.port))
+    hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
+    hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
+    results = need_tests_on(inquiry.incident, inquiry.node)
+    hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]
+    named = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
+    yield from (
+        fault._replace(kind=fault.kind or "no-route")
+        for fault in named
+        if fault and not _is_routed(inquiry, fault.thing)
+    )
+
+
+def _is_routed(inquiry: Inquiry, address: str) -> bool:
+    """Say whether a resource of the cluster sets the route to an address."""
+    resources = (each for latest in islice(configurations(inquiry.incident), 1) for each in latest.resources)
+    routes = (each.parameters.get("destination", "") for each in resources if agent_type(each.agent) == "Route")
+    networks = (network_of(*route.partition("/")[::2]) for route in routes)
+    return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
+
+
+def _interface(inquiry: Inquiry, node: str) -> Interface | None:
+    """Return the interface that an address takes on a node."""
+    network, parameters = network_at(inquiry.incident, node, None), inquiry.trouble.named
+    if network is None:
+        return None
+    names = (
+        [parameters["nic"]]
+        if parameters.get("nic")
+        else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
+    )
+    found = [row for row in network.interfaces if bare_name(row.name) in map(bare_name, names)]
+    return max(found, key=lambda row: bool(row.carrier), default=None)
+
+
+def _link(inquiry: Inquiry) -> Fault | None:
+    own, good = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
+    if own is None:
+        return None
+    nic = bare_name(own.name)
+    words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
+    if own.up and own.carrier is False:
+        fact = Phrase(
+            "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
+        )
+        step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
+        fix = step, networking.INTERFACE.given(nic=nic)
+        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, own.source), *fix)
+    if good and own.mtu and good.mtu and own.mtu != good.mtu:
+        differs = Phrase(
+            "The MTU of {nic} is {own} on {node}, and {good} on {peer}.", own=str(own.mtu), good=str(good.mtu), **words
+        )
+        fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
+        return inquiry.risk("other-mtu", nic, inquiry.difference(differs, own.source, good.source), *fix)
+    return None
+
+
+def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
+    """Return the process that has a port on the node on which the service listens elsewhere."""
+    configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
+    usable = {wanted.address, *(need.word(0).partition(":")[0] for need in configured)}
+    holders = (
+        row
+        for row in listeners_on(inquiry.incident, inquiry.node)
+        if (row.port, row.protocol) == (wanted.port, wanted.protocol)
+        and (row.address in usable or is_on_all_addresses(row) or is_on_all_addresses(wanted))
+    )
+    if (holder := next(holders, None)) is None:
+        return None
+    process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else Phrase("another process")
+    words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
+    fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
+    fix = free_port(inquiry, holder, process if holder.pid else Phrase("that process"))
+    # The cluster may stop a resource of its own first.
+    processes = (
+        need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
+    )
+    is_known = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
+    is_foreign = (
+        is_known
+        and holder.process is not None
+        and not _is_own_socket(inquiry, holder)
+        and str(holder.pid) not in processes
+    )
+    rc = (
+        OcfRc.UNKNOWN_ERROR if is_foreign and holder.address.startswith("[") == wanted.address.startswith("[") else None
+    )
+    part = inquiry.fact(fact, holder.source, wanted.source)
+    return Fault(Bearing.NEARBY, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
+
+
+def _is_own_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
+    """Say whether systemd may hold a port for the service itself."""
+    unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
+    return holder.pid == 1 and bool(unit.words("TriggeredBy"))
+
+
+def _rules(inquiry: Inquiry, node: str) -> dict[str, SystemSetting]:
+    files = (facts for owner, facts in machine_facts(inquiry.incident) if owner == node)
+    return {rule.name: rule for facts in files for rule in facts.firewall_rules}
+
+
+def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
+    """Return a rule that only this node has against a port or an address, or that it lacks in favour of one."""
+    own, good = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
+    names = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])").search if word else lambda _: None
+    words = {"node": inquiry.node, "peer": inquiry.peers[0]}
+    blocks = [rule for rule in own.values() if rule.value != "accept"]
+    accepts = [rule for text, rule in good.items() if rule.value == "accept" and names(text)]
+    is_accepted = any(rule.value == "accept" and names(text) for text, rule in own.items())
+    closes = [rule for rule in blocks if rule.value == "policy"]
+    if rule := next((rule for rule in blocks if names(rule.name) and rule.name not in good), None):
+        sentence = Phrase(
+            'The firewall of {node} has the rule "{rule}"; that of {peer} does not.', rule=rule.name, **words
+        )
+    elif closes and not is_accepted and (accepts or (word.isdecimal() and closes[0].name not in good)):
+        rule = closes[0]
+        sentence = Phrase(
+            "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
+            port=word,
+            **words,
+        )
+    else:
+        return None
+    fix = (Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES)
+    differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
+    return inquiry.risk("firewall", rule.name, differs, *fix)

@@ -1,0 +1,175 @@
+"""What is in the way in the system of a spare node: accounts, required units, limits, SELinux and AppArmor."""
+
+import math
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, missing_account
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
+from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
+from ha_report.files.needed_paths import PATH_KINDS
+from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type
+from ha_report.incident.cluster_config.service_names import is_one_of, service_names
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.model.node_system import Account, SystemSetting
+from ha_report.incident.nodes.need_tests import Ownership, are_needs_tested, need_tests_on
+from ha_report.incident.nodes.node_lookups import account_of
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import account_names, needs_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.translation import Phrase
+
+_SHARED_DATA = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
+_WITHOUT_PROGRAM = {*_SHARED_DATA, "Dummy", "Stateful", "symlink", "Route", "IPsrcaddr", "ping", "attribute", "Delay"}
+
+
+def system_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield what is wrong with the service's accounts, the units that it requires, and its confinement."""
+    if inquiry.trouble.agent_type not in (*_WITHOUT_PROGRAM, *ADDRESS_AGENTS):
+        yield from _accounts(inquiry)
+        yield from _dependencies(inquiry)
+        yield from _security(inquiry)
+
+
+def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
+    """Yield the groups that the spare lacks, and its limits that are below what the service uses."""
+    yield from _missing_groups(service)
+    configured = max((need.number(0) for need in service.on_spare("files")), default=0)
+    files = max(service.measured("descriptors"), configured)
+    if hard := _lower_limit(service, "LimitNOFILE", files):
+        yield hard
+    elif soft := _lower_limit(service, "LimitNOFILESoft", files):
+        yield soft._replace(rc=None)  # the service may raise it
+    yield _lower_limit(service, "MemoryMax", service.measured("memory") * 1024)
+    yield _lower_limit(service, "TasksMax", service.measured("threads"))
+
+
+def _lower_limit(service: SpareComparison, name: str, needed: int) -> Fault | None:
+    unit = unit_name(service.inquiry.trouble.agent) or ""
+    own, good = (unit_on(service.incident, node, unit).shown(name) for node in service.nodes.values())
+    if own is None or good is None or not _limit(own) < needed <= _limit(good):
+        return None
+    words = {"name": name, "unit": unit, "own": own.value, "needed": str(needed), **service.nodes}
+    sentence = Phrase("{name} of {unit} is {own} on {node}, but the service needs {needed}.", **words)
+    step = Phrase("Raise it in the unit; {peer} has {good}.", good=good.value, **words)
+    return service.fault("other-setting", name, sentence, [own.source, good.source], step)
+
+
+def _limit(setting: SystemSetting) -> float:
+    return float(setting.value) if setting.value.isdecimal() else math.inf
+
+
+def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
+    incident, home = inquiry.incident, inquiry.peers[0]
+    if needs_of(incident, home, inquiry.resource, "dynamic"):
+        return
+    in_use = {
+        need.thing
+        for need in needs_of(incident, inquiry.node, inquiry.resource, "user")
+        or needs_of(incident, home, inquiry.resource, "account")
+    }
+    for name in account_names(incident, inquiry.trouble, home, defaults_of(incident, inquiry.trouble)):
+        own, good = account_of(incident, inquiry.node, name), account_of(incident, home, name)
+        if fault := missing_account(inquiry, name, Bearing.NEARBY, needs_peer=True):
+            yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in in_use else fault
+        elif own and good and own.exists and good.exists:
+            yield _other_ids(inquiry, own, good) or _lacks_shared_group(inquiry, own, good)
+
+
+def _shared_data(inquiry: Inquiry) -> list[Ownership]:
+    """Return who owns the paths that the service uses on storage that moves with it."""
+    home = need_tests_on(inquiry.incident, inquiry.peers[0])
+    paths = (need.word(0) for need in needs_of(inquiry.incident, inquiry.peers[0], inquiry.resource, *PATH_KINDS))
+    return [row for path in paths if home.is_provided(path) and (row := home.ownership(path))]
+
+
+def _shares_files(inquiry: Inquiry, account: Account) -> bool:
+    """Say whether files of an account move with the service, or lie on a server; without its needs, whether they may."""
+    incident, resource, home = inquiry.incident, inquiry.resource, inquiry.peers[0]
+    if are_needs_tested(incident, resource, home, inquiry.node):
+        is_owner = any(row.owner == account.name or row.group in account.groups[:1] for row in _shared_data(inquiry))
+        return is_owner or bool(needs_of(incident, home, resource, "remote"))
+    tied = (name for kind in ("order", "colocation") for name in tied_to(incident, kind, resource))
+    has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(incident, inquiry.node).mounts)
+    return has_nfs or not _SHARED_DATA.isdisjoint(agent_type(agent_of(incident, name)) for name in tied)
+
+
+def _other_ids(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
+    """Return an account with other numbers, if it has shared files."""
+    if not _shares_files(inquiry, good):
+        return None
+    owned = [row.owner == good.name for row in _shared_data(inquiry) if good.name in (row.owner, row.group)]
+    words = {"account": own.name, "node": inquiry.node, "peer": inquiry.peers[0]}
+    if None not in (own.uid, good.uid) and own.uid != good.uid:
+        numbers = {"own": str(own.uid), "other": str(good.uid)}
+        sentence = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
+    elif None not in (own.gid, good.gid) and own.gid != good.gid and not (owned and all(owned)):
+        numbers = {"own": str(own.gid), "other": str(good.gid)}
+        sentence = Phrase("{account} has the group ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
+    else:
+        return None
+    differs = Phrase.joined((sentence, Phrase("Files on shared storage are owned by numeric ID, not by name.")))
+    step = Phrase(
+        "Give {account} on {node} the IDs that it has on {peer}. Do not change the owner of the shared files.", **words
+    )
+    fault = inquiry.risk("other-ids", own.name, inquiry.difference(differs, own.source, good.source), step)
+    return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if any(owned) and own.uid != good.uid else fault
+
+
+def _lacks_shared_group(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
+    """Return a group through which the account uses shared data, which cannot be tested on the spare."""
+    groups = {row.group for row in _shared_data(inquiry) if row.owner != good.name} & {*good.groups} - {*own.groups}
+    if not groups:
+        return None
+    words = {"account": own.name, "node": inquiry.node, "peer": inquiry.peers[0], "group": min(groups)}
+    differs = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", **words)
+    step = Phrase("Add {account} to the group {group}, as on {peer}.", **words)
+    return inquiry.risk("no-group", own.name, inquiry.difference(differs, own.source, good.source), step)
+
+
+def _missing_groups(service: SpareComparison) -> Iterator[Fault]:
+    for need in () if service.at_home("dynamic") else service.on_spare("group"):
+        if result := service.spare.row("no-group", need.thing):
+            sentence = Phrase(
+                "The unit runs in the group {group}, which {node} lacks.", group=need.thing, **service.nodes
+            )
+            fix = create_group(service.inquiry, need.thing)
+            yield service.fault("no-account", need.thing, sentence, [result.source], *fix)
+
+
+def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the units that the service's unit requires, and that have failed, or must be active and are not."""
+    unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
+    for name in unit.words("Requires", "Requisite", "BindsTo"):
+        state = unit_on(inquiry.incident, inquiry.node, name).shown("ActiveState")
+        if state and (state.value == "failed" or (state.value == "inactive" and name in unit.words("Requisite"))):
+            words = {"unit": name, "state": state.value, "node": inquiry.node}
+            fact = inquiry.fact(Phrase("The unit requires {unit}, which is {state} on {node}.", **words), state.source)
+            step = Phrase("Repair {unit} on {node}. This shows its state:", **words)
+            yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.given(unit=name))
+
+
+def _other_setting(inquiry: Inquiry, own: SystemSetting, good: SystemSetting) -> str:
+    values = {"own": own.value, "good": good.value}
+    words = {"path": own.name, "node": inquiry.node, "peer": inquiry.peers[0]}
+    return Phrase("{path} is {own} on {node}, and {good} on {peer}.", **words, **values)
+
+
+def _security(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
+    good = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
+    names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
+    for own in system_of(inquiry.incident, inquiry.node).security_modes:
+        applies = own.name == "SELinux" or is_one_of(own.name.removeprefix("AppArmor ").rpartition("/")[2], names)
+        other = good.get(own.name)
+        if applies and other and own.value.startswith("enforc") and not other.value.startswith("enforc"):
+            differs = inquiry.difference(_other_setting(inquiry, own, other), own.source, other.source)
+            words = {"resource": inquiry.resource, "node": inquiry.node, "peer": inquiry.peers[0]}
+            fix: tuple[str, ...] = (Phrase("Test whether {resource} works on {node} with it enforced.", **words),)
+            if other.value == "permissive":  # only this mode logs denials without enforcing them
+                step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", **words)
+                fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
+            yield inquiry.risk("other-setting", own.name, differs, *fix)

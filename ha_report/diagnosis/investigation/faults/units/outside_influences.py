@@ -1,0 +1,266 @@
+"""What else acts on a unit: the units that it depends on, a package upgrade, and systemd's own restarts.
+
+Sources: src/core/job.c and unit.c of systemd 219 to 256; systemd.unit(5); lib/services/systemd.c of Pacemaker.
+"""
+
+import re
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, closest
+from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
+    OF_RUN,
+    JournalLine,
+    UnitInquiry,
+    first_match,
+    is_on,
+    journal_of,
+)
+from ha_report.incident.lines.message_form import clause_of, is_complaint
+from ha_report.incident.model.node_system import UnitSetting
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_on
+from ha_report.incident.results.finding import Part
+from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
+from ha_report.incident.troubles.model import TimeRange
+from ha_report.incident.wording.phrases import clock, some
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_TIES = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")
+_UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"
+_FAILED = rf"({_UNIT}): Failed with result|Unit ({_UNIT}) entered failed|Job ({_UNIT})/start (?:timed out|failed with result '(?!dependency))"
+_BEGUN = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
+_DONE = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
+_NOT_COMPARED = ("Description", "Documentation", "Environment", "WantedBy")
+_MOST_DIFFERENCES = 3
+
+
+def _tie(case: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
+    return next((setting for setting in case.unit.all(*names) if unit in setting.value.split()), None)
+
+
+def failed_dependency(case: UnitInquiry) -> Fault | None:
+    """Return the unit that had to start first and did not, with what is wrong with that one."""
+    said = case.said(r"^Dependency failed for|/start failed with result 'dependency'")
+    if said is None:
+        return None
+    before = [line for line in case.journal if line.source < said[1].source and line not in case.own]
+    failed = [
+        (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
+    ]
+    required = [each for each in failed if each[0] in case.unit.words(*_TIES)]
+    inactive = None if required else _inactive_requisite(case, said[1])
+    if inactive or not failed:
+        return inactive
+    unit, end = (required or failed)[-1]  # it may be required through another unit
+    setting, reason = _tie(case, unit, *_TIES), _reason(unit, [line for line in before if line.source < end.source])
+    words = {"unit": unit, "node": case.node}
+    title = Phrase("it depends on {unit}, which could not start", **words)
+    parts = [
+        case.inquiry.fact(
+            Phrase("systemd did not try to start it, as {unit} had failed.", **words),
+            end.source,
+            said[1].source,
+            reason.source if reason else None,
+        )
+    ]
+    fix = case.read_log(unit)
+    if reason:
+        text = clause_of(reason.words)
+        title = Phrase("{title}: {why}", title=title, why=text)
+        fix = (correction(case.node, text),)
+        deeper = closest(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
+        if deeper and deeper[0].bearing is Bearing.PROVED and case.inquiry.trouble.lasts is not False:
+            parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
+    if setting and case.differs(setting.name):
+        fix = *fix, Phrase("If the service does not need {unit}, do this instead.", **words), *case.undo(setting)
+    return case.fault(Bearing.PROVED, title, setting, fix, parts, OF_RUN)._replace(thing=unit)
+
+
+def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
+    """Return the last complaint between the start of a unit and its failure, which are the last of `lines`."""
+    begun = first_match(rf"^(?:Starting|Started|Mounting) {re.escape(unit)}", lines[::-1])
+    recent = [
+        line
+        for line in lines
+        if line.time_us >= lines[-1].time_us - SECOND and not (begun and line.source < begun[1].source)
+    ]
+    own = (
+        line
+        for line in reversed(recent)
+        if not line.is_of_systemd or (unit in line.words and "Failed at step" in line.words)
+    )
+    return next((line for line in own if is_complaint(line.words) or classified(line.words).errors), None)
+
+
+def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
+    for unit in case.unit.words("Requisite"):
+        state = unit_on(case.inquiry.incident, case.node, unit).shown("ActiveState")
+        if state and state.value != "active" and (setting := _tie(case, unit, "Requisite")):
+            words = {"unit": unit, "resource": case.inquiry.resource}
+            why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
+            step = Phrase("Use Requires= instead, or make {unit} a resource that starts before {resource}.", **words)
+            title = Phrase("it needs {unit} to be running, which it was not", **words)
+            return case.fault(Bearing.PROVED, title, setting, (step,), [why], OF_RUN)
+    return None
+
+
+def still_queued(case: UnitInquiry) -> Fault | None:
+    """Return that the start still waited for other units when Pacemaker looked at the unit, and found it inactive."""
+    inquiry, trouble = case.inquiry, case.inquiry.trouble
+    if (
+        trouble.operation != "start"
+        or trouble.period is None
+        or not ("inactive" in trouble.reasons or trouble.timed_out)
+    ):
+        return None
+    if case.said(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
+        return None
+    end_us = trouble.period.end_us
+    lines = [line for line in case.journal if line.is_of_systemd]
+    begun = {match[1]: line for line in lines if (match := re.match(_BEGUN, line.words))}
+    done = {line.words.rstrip(".") for line in lines if line.time_us < end_us - SECOND}
+    pending = {
+        text.partition(" - ")[0].rstrip("."): line
+        for text, line in begun.items()
+        if not {f"{verb} {text.rstrip('.')}" for verb in _DONE} & done
+    }
+    after = case.unit.words("After")
+    waited = {name: line for name, line in pending.items() if name in after} or (
+        {} if after and all("." in name for name in pending) else pending
+    )
+    later = journal_of(inquiry.incident, case.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
+    own = first_match(
+        rf"^Starting (?:{re.escape(case.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type or '')}\.)", later
+    )
+    if not waited:
+        return None
+    words = {"units": some(sorted(waited)), "resource": inquiry.resource}
+    why = Phrase(
+        "A unit is inactive while its start waits for other units. Pacemaker before 2.1.10 and 3.0.1 takes that for a failure."
+    )
+    parts = [
+        inquiry.fact(
+            why if not trouble.timed_out else Phrase("systemd had not begun to start it."),
+            *(line.source for line in waited.values()),
+        )
+    ]
+    if own:
+        parts.append(
+            inquiry.fact(Phrase("systemd began to start it at {time}.", time=clock(own[1].time_us)), own[1].source)
+        )
+    step = Phrase(
+        "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.", **words
+    )
+    setting = next(filter(None, (_tie(case, name, "After") for name in waited)), None)
+    bearing = Bearing.PROVED if own or any(name in after for name in waited) else Bearing.NAMED
+    fault = case.fault(
+        bearing, Phrase("systemd was still waiting for the units that it depends on"), setting, (step,), parts, OF_RUN
+    )
+    waiting = inquiry.fact(Phrase("These were still starting on {node}: {units}.", node=case.node, **words))
+    return fault._replace(thing=case.unit.name, parts=(waiting, *fault.parts))
+
+
+def cancelled(case: UnitInquiry) -> Fault | None:
+    """Return that another job took the place of the cluster's start, with what asked for it."""
+    trouble = case.inquiry.trouble
+    said = case.said(r"/start (?:failed with result '|finished, result=)canceled")
+    if trouble.operation != "start" or not (said or any("result 'canceled'" in each for each in trouble.reasons)):
+        return None
+    name = re.escape(case.unit.name.removesuffix(".service"))
+    asked = first_match(
+        rf"COMMAND=\S*(systemctl .*\b(?:stop|restart|isolate)\b.*\b{name}\b.*)|^(System is \w.*)", case.journal
+    )
+    title = Phrase("another job of systemd canceled the start")
+    why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
+    parts = [case.inquiry.fact(why, said[1].source if said else None), *([_logged(case, asked[1])] if asked else [])]
+    step = Phrase(
+        "Stop and start {resource} only through the cluster, or put it into maintenance first.",
+        resource=case.inquiry.resource,
+    )
+    return case.fault(
+        Bearing.PROVED if asked else Bearing.NAMED, title, None, (step,) if asked else case.read_log(), parts
+    )
+
+
+def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
+    sentence = Phrase("At that time the log says: {line}.", line=line.words.rstrip("."))
+    return case.inquiry.fact(sentence, *(each.source for each in (line, *more)))
+
+
+def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
+    """Return why systemd stopped a unit that the cluster had not stopped: with another unit, or for an upgrade."""
+    inquiry, trouble = case.inquiry, case.inquiry.trouble
+    said = case.said(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
+    if said is None or said[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
+        return None
+    stop = said[1]
+    if any(re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.own):
+        return None  # it was restarted, and could not start
+    near = [
+        line
+        for line in case.journal
+        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.own
+    ]
+    for names, pattern in (
+        (_TIES, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
+        (("Conflicts",), "^Start\\w+ {0}"),
+    ):
+        for unit in case.unit.words(*names):
+            other = first_match(pattern.format(re.escape(unit)), near)
+            if other and (setting := _tie(case, unit, *names)):
+                words = {"unit": unit, "setting": setting.text, "resource": inquiry.resource}
+                title = Phrase("systemd stopped it because of {setting}", **words)
+                step = Phrase(
+                    "Put {resource} into maintenance before you start or stop {unit}, or remove that dependency.",
+                    **words,
+                )
+                return case.fault(Bearing.PROVED, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
+    for change in system_of(inquiry.incident, case.node).package_changes:
+        if abs((change.time_us or 0) - stop.time_us) <= UPGRADE_STOPS_UNIT and trouble.speakers & {
+            *re.split(r"[-\d.]+", change.package)
+        }:
+            words = {"package": change.package, "resource": inquiry.resource, "node": case.node}
+            why = inquiry.fact(
+                Phrase("The scripts of a package stop and start its service."), change.source, stop.source
+            )
+            step = Phrase("Before you change the package {package} again, put {node} in standby.", **words)
+            title = Phrase("it was stopped while the package {package} was changed", **words)
+            return case.fault(Bearing.NAMED, title, None, (step,), [why])._replace(thing=change.package)
+    return None
+
+
+def restarted_by_systemd(case: UnitInquiry) -> Fault | None:
+    """Return a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
+    said, setting = case.said(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
+    if said is None or setting is None or not is_on(setting):
+        return None
+    why = Phrase(
+        "systemd restarts it behind the cluster's back: a drop-in whose name sorts after 50-pacemaker.conf overrides the cluster's Restart=no."
+    )
+    return case.fault(Bearing.NEARBY, "", setting, case.undo(setting), [case.inquiry.fact(why, said[1].source)])
+
+
+def unlike_peer(case: UnitInquiry) -> Iterator[Fault]:
+    """Yield the settings that only this node or only the other one has, as one fault."""
+    peer = case.on_peer()
+    if peer is None or not (case.unit.is_whole and peer[1].is_whole):
+        return
+    lines = (line for line in (*case.unit.lines, *peer[1].lines) if not (line.path or "").endswith(OF_PACEMAKER))
+    names = [
+        name for name in dict.fromkeys(line.name for line in lines) if name not in _NOT_COMPARED and case.differs(name)
+    ]
+    settings = {name: case.unit.get(name) for name in names}
+    untried = [name for name, setting in settings.items() if setting is None or case.suspect(name)]
+    parts = [
+        part
+        for name in untried[:_MOST_DIFFERENCES]
+        for part in (tuple(case.origin(settings[name])) or (case.difference(name),))
+    ]
+    if parts:
+        step = Phrase("Compare the unit on {node} with the one on {peer}:", node=case.node, peer=peer[0])
+        fix = case.inquiry.here(step, system.UNIT_FILE.given(unit=case.unit.name))
+        yield Fault(Bearing.NAMED, f"{case.unit.name}.d", "", tuple(parts), fix, kind=OF_RUN)

@@ -1,0 +1,86 @@
+"""What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
+
+import posixpath
+from bisect import bisect_left, bisect_right
+
+from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
+from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import shortened
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+
+
+def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
+    """Return the failed monitor because of which the cluster ran a stop."""
+    if trouble.operation != "stop" or trouble.period is None:
+        return None
+    begin_us, end_us = trouble.period
+    monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource or "", trouble.node))
+    found = (
+        each
+        for each in monitors
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(each))
+    )
+    return next((from_failures.of_failure(incident, each) for each in found), None)
+
+
+def _times(failure: Failure) -> list[int]:
+    return [microseconds(run.time) for run in failure.operations if run.time is not None]
+
+
+@per_incident
+def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
+    """Return the job that ran right before a monitor failed: a likely cause if it did so each time, else a coincidence."""
+    failure = trouble.failure
+    if failure is None or not is_recurring_monitor(failure):
+        return None
+    before = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
+    common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
+    if not common:
+        return None
+    proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in before}.values())
+    words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
+    if len(proof) == 1 or len(common) > 1:
+        if len(before) > len(proof) or not last_good_stay(incident, failure.resource, None, None):
+            return None
+        sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
+        return Hypothesis(Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, proof),))
+    sentence = Phrase(
+        "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
+        **words,
+    )
+    step = Phrase(
+        "Check whether {job} signals or stops the service of {resource}, or removes its files. If so, change that job on all nodes.",
+        **words,
+    )
+    program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
+    clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
+    parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
+    return Hypothesis(Basis.COINCIDENCE, "likely", clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+
+
+def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
+    """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
+    starts, failures = _starts_and_failures(incident, resource)
+    place = bisect_left(starts, failed_us)
+    first = bisect_right(failures, starts[place - 1] if place else 0)
+    return min([*failures[first : first + 1], failed_us])
+
+
+@per_incident
+def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
+    """Return when a resource began to run for a while, and when it failed, each in order."""
+    stays = stays_of(incident, resource)
+    starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > SERVICE_WORKED)
+    failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
+    return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))

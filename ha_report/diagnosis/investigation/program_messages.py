@@ -1,0 +1,365 @@
+"""Everything that was said in the period of a trouble, from all sources, and how closely each speaker belongs to it."""
+
+import re
+from collections.abc import Iterable, Iterator
+from enum import IntEnum
+from itertools import compress, groupby
+from operator import attrgetter, itemgetter
+from typing import NamedTuple
+
+from ha_report.diagnosis.investigation.error_classes import class_row
+from ha_report.diagnosis.investigation.pasted_lines import (
+    PastedLine,
+    lines_before,
+    named_resources,
+    open_lines,
+    pasted_lines,
+)
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import known_nodes
+from ha_report.incident.cluster_config.service_names import is_one_of, service_names
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import (
+    LogLevel,
+    Weight,
+    are_telling,
+    bare_message,
+    clause_of,
+    is_complaint,
+    is_general,
+    is_mentioned,
+    level_of,
+    shape_of,
+    weight_of,
+)
+from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
+from ha_report.incident.lines.system_log import hosts_near, lines_between
+from ha_report.incident.lines.timestamps import stamp_of, stamps_of
+from ha_report.incident.lines.whole_messages import is_frame, whole_messages
+from ha_report.incident.model.core import Event, Evidence, Source, base_name
+from ha_report.incident.operations.agent_log import last_lines, words_in
+from ha_report.incident.operations.folded_failures import agent_message, failures, is_logged, result_lines
+from ha_report.incident.tolerances import PROGRAM_CLOCKS_S
+from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.incident.wording.phrases import clean
+from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.times import SECOND
+
+# They log errors on any busy machine, and seldom about a resource.
+_BACKGROUND = when_used(
+    r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
+    r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
+)
+_NOT_STARTED = when_used(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
+_SHORT = 200  # characters that `bare_message` leaves whole
+_LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
+_LINES_OF_INFO = 2
+_DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # by a log, if they have a time
+# Kinds of events of which the cluster's other lines, and so the rules, tell nothing more.
+_NOT_UNDERSTOOD = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
+
+
+class MessageOrigin(IntEnum):
+    """Who wrote a line, the closest to the trouble first."""
+
+    SERVICE = 0  # or the daemon, or another program that names it
+    AGENT = 1
+    KERNEL = 2
+    PASTE = 3  # somebody chose the line, which can be of any program or none
+    BYSTANDER = 4  # any other program: it may be the service under an unknown name
+
+
+class ProgramMessage(NamedTuple):
+    """What a program said in one line, or in lines that belong together."""
+
+    source: Source | None  # None: the cluster recorded it, and no line with these words is known
+    words: str
+    level: LogLevel
+    origin: MessageOrigin
+    speaker: str = ""  # the program, or the path of its log
+    time_us: int = 0
+    text: str = ""  # the whole line
+    hint: str = ""  # what the program added in a line of its own
+    is_last_word: bool = False  # the service wrote it right before it exited with an error
+
+    @property
+    def weight(self) -> Weight:
+        """Return how much it tells about a failure."""
+        if self.origin is MessageOrigin.PASTE:
+            clear = clarity(self.text)
+            return Weight.REASON if clear >= Clarity.REASON else Weight(clear >= Clarity.EVENT)
+        if self.is_last_word:
+            return Weight.REASON
+        if (
+            self.origin is MessageOrigin.SERVICE
+            and self.level > LogLevel.LOW
+            and not is_general(self.words)
+            and class_row(self.words)
+        ):
+            return Weight.REASON
+        if self.origin is not MessageOrigin.AGENT and self.level is LogLevel.NONE and not is_complaint(self.words):
+            return Weight.NOTHING
+        return weight_of(self.words, self.level)
+
+
+@per_incident
+def statements_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+    """Return what was said in the period of a trouble; each source in its own order, and each line once."""
+    own = [*_before_vague_error(incident, trouble), *_joined(trouble.reports)] if trouble.agent else []
+    logged = statements_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+    logged = _before_result(trouble, logged)
+    found: dict[Source | None, ProgramMessage] = {}
+    for line in (
+        *own,
+        *_above(incident, trouble),
+        *logged,
+        *_of_checks(incident, trouble),
+        *_pasted(incident, trouble),
+    ):
+        found.setdefault(line.source, line)
+    reported = trouble.sources if trouble.agent is None else ()
+    return tuple(line for line in found.values() if line.source not in reported)
+
+
+def statement_with(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
+    """Return a message of a trouble with the line that has it, and its speaker."""
+    words = bare_message(clause_of(message))
+    for event in trouble.reports:
+        if is_mentioned(words, event.text):
+            words = (
+                bare_message(clause_of(agent_message(event)))
+                if trouble.agent and message == clean(event.text)
+                else words
+            )
+            origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
+            return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
+    for line in statements_of(incident, trouble):
+        if is_mentioned(words, line.text):
+            return line._replace(words=words)
+    results = result_lines(incident, trouble.failure) if trouble.failure else ()
+    source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
+    return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)
+
+
+def statements_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+    """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
+    logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
+    found = _whole(
+        (_statement(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
+    )
+    if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
+        output = between(events_of(incident, "agent-output"), *period)
+        own = (
+            event for event in output if event.writer == node and base_name(event.resource or "") == trouble.resource
+        )
+        of_start = _joined(event for event in own if event.operation == "start")
+        found += [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in of_start]
+    return [*found, *system_statements(incident, node, period, trouble.speakers)]
+
+
+@per_incident  # the failures of a resource share its good periods
+def system_statements(
+    incident: Incident, node: str | None, period: TimeRange, names: frozenset[str]
+) -> list[ProgramMessage]:
+    """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service.
+
+    Of other programs, lines that tell nothing are left out: they are most of a busy log.
+    """
+    found, hosts = [], hosts_near(incident, node, period)
+    for time_us, line in _worth_parsing(lines_between(incident, node, *period), names):
+        fields = incident.fields_of(line.text)
+        if fields.program is None or fields.resource or fields.node not in hosts:
+            continue
+        if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
+            found.append((_statement(line, fields.message, origin, fields.program, time_us), fields.message))
+    return _whole(found)
+
+
+def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
+    """Return the lines that tell something or have one of the names; they are many, so they are sifted as a column."""
+    texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
+    if not names:
+        return compress(lines, are_telling(texts))
+    naming = re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
+    mentions = map(naming.search, map(str.lower, texts))
+    return compress(lines, map(any, zip(are_telling(texts), mentions, strict=True)))
+
+
+def _whole(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
+    """Return lines, each given with its message, so that the deciding line of several has their words and their level.
+
+    The other lines of a message stay for the rows, but are no leads.
+    """
+    found: list[ProgramMessage] = []
+    for (speaker, origin), of_speaker in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
+        statements, messages = zip(*of_speaker, strict=True)
+        if origin is not MessageOrigin.SERVICE or speaker in CLUSTER_DAEMONS:
+            found += statements
+            continue
+        for whole in whole_messages([(line.text, message) for line, message in zip(statements, messages, strict=True)]):
+            level = statements[whole.places[0]].level
+            level = LogLevel.ERROR if whole.is_exception and level is LogLevel.NONE else level
+            found.append(statements[whole.deciding]._replace(words=whole.words, level=level, hint=whole.hint))
+            others = (place for place in whole.places if place != whole.deciding and not is_frame(messages[place]))
+            found += [statements[place]._replace(level=LogLevel.LOW) for place in others]
+    return found
+
+
+def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the reasons that an agent logged as mere information, right before an error that gives none."""
+    first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
+    if (
+        first is None
+        or not trouble.resource
+        or any(clarity(agent_message(each)) >= Clarity.EVENT for each in trouble.reports)
+    ):
+        return
+    for line in last_lines(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+        words = bare_message(clause_of(words_in(line)))
+        is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _NOT_STARTED.search(words)
+        if level_of(line.text) is LogLevel.LOW and is_reason:
+            yield ProgramMessage(
+                Source(line.file, line.line), words, LogLevel.NONE, MessageOrigin.AGENT, text=line.text
+            )
+
+
+def _statement(
+    line: Evidence, message: str, origin: MessageOrigin, speaker: str = "", time_us: int = 0
+) -> ProgramMessage:
+    source = Source(line.file, line.line)
+    return ProgramMessage(source, clause_of(message), level_of(line.text), origin, speaker, time_us, line.text)
+
+
+def _joined(events: Iterable[Event]) -> list[ProgramMessage]:
+    """Return the agent's lines in order; one that only continues the line before is joined to it."""
+    found: list[ProgramMessage] = []
+    file = None
+    for event in events:
+        text = agent_message(event)
+        words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
+        if found and file == event.file and _continues(found[-1].words, words):
+            gap = " " if found[-1].words.endswith((":", ",")) else ": "
+            level = max(found[-1].level, LogLevel.NONE) if is_general(words) else found[-1].level
+            found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
+            continue
+        # Agents log as errors that something failed, and as warnings why: only the level of what they quote counts.
+        level = level_of(text)
+        if event.kind == "agent-output" and level is LogLevel.NONE and not is_complaint(words):
+            level = LogLevel.LOW
+        time_us = (event.time_us or 0) // SECOND * SECOND
+        found.append(
+            ProgramMessage(
+                Source(event.file, event.line), words, level, MessageOrigin.AGENT, time_us=time_us, text=event.text
+            )
+        )
+        file = event.file
+    return found
+
+
+def _continues(before: str, words: str) -> bool:
+    """Say whether a line belongs to the one before: that ends open or is a banner, or this one is only the error."""
+    is_banner = before.startswith(("***", "===")) and len(before) < _SHORT
+    return before.endswith((":", ",")) or is_banner or is_general(words)
+
+
+def _above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield what a daemon or a unit logged right above its message, the last first: it often names the reason."""
+    if trouble.agent is not None or not trouble.reports:
+        return
+    source = Source(trouble.reports[0].file, trouble.reports[0].line)
+    reported = stamp_of(incident.quotes.evidence(source).text)
+    for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
+        written, fields = stamp_of(line.text), incident.fields_of(line.text)
+        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
+        if is_near and (fields.program is None or is_one_of(fields.program.lower(), trouble.speakers)):
+            origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
+            said = _statement(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
+            # Some daemons write no level to the system log.
+            yield (
+                said._replace(level=LogLevel.ERROR)
+                if said.level is LogLevel.NONE and is_complaint(said.words)
+                else said
+            )
+
+
+def _of_checks(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the reasons in a test of the configuration and in the status of a unit, which were gathered later."""
+    found = []
+    for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
+        fields = incident.fields_of(line.text)
+        text = fields.message if fields.program and fields.node else line.text
+        found.append((_statement(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
+    troubled = {line.source for line, text in found if clarity(text) >= Clarity.TROUBLE}
+    yield from (line for line in _whole(found) if line.source in troubled)
+
+
+def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the pasted lines that another node, another resource or another time do not rule out, each wording once."""
+    lines = open_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
+    if (
+        lines
+        and trouble.period
+        and (is_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _DATED)
+    ):
+        length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
+        lines = lines_before(incident, stamps_of(incident, trouble), length_s)
+    shapes = set()
+    for line in lines:
+        if _can_be_of(incident, trouble, line) and shape_of(line.message) not in shapes:
+            shapes.add(shape_of(line.message))
+            text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
+            words = bare_message(text or line.message).rstrip(".! ")
+            yield ProgramMessage(
+                line.source, words, LogLevel.NONE, MessageOrigin.PASTE, line.writer or "", text=text or line.line.text
+            )
+
+
+def _can_be_of(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
+    """Say whether a pasted line can bear on a trouble.  People replace the host in lines, so that of its agent counts."""
+    is_understood = line.event is not None and line.event.kind not in _NOT_UNDERSTOOD
+    is_own = line.writer is not None and line.writer == trouble.resource
+    if trouble.resource and not is_own and line.writer in named_resources(incident):
+        return False
+    if line.node not in (None, trouble.node) and trouble.node and (not is_own or line.node in known_nodes(incident)):
+        return False
+    if trouble.kind is TroubleKind.MESSAGE:
+        return line.is_sure and not is_understood
+    if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
+        return False
+    is_aside = line.stamp and line.writer and not line.agent and not is_own
+    return not (is_aside and _origin(incident, trouble.speakers, line.writer or "", line.message) is None)
+
+
+def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:
+    """Return how a line of the system log belongs to the service with `names`; None if it is about something else."""
+    if program in CLUSTER_DAEMONS:
+        return MessageOrigin.SERVICE if names == {program} else None
+    name = program.strip("()").rpartition("/")[2].lower()  # systemd logs as "(name)" until it runs the program
+    if is_one_of(name, names) or is_one_of(program.lower(), names):
+        return MessageOrigin.SERVICE
+    if program == "kernel":
+        return MessageOrigin.KERNEL
+    if program == "systemd":
+        unit, is_of_unit, _ = text.partition(".service: ")
+        return MessageOrigin.SERVICE if is_of_unit and is_one_of(unit.lower(), names) else None
+    if _BACKGROUND.match(program) or is_one_of(name, _names_of_failed(incident)):
+        return None
+    return MessageOrigin.BYSTANDER
+
+
+@per_incident
+def _names_of_failed(incident: Incident) -> frozenset[str]:
+    agents = {failure.resource: failure.agent for failure in failures(incident)}
+    return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))
+
+
+def _before_result(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
+    """Return the lines without those that follow the result of a failed monitor in its log: they are of the recovery."""
+    if trouble.failure is None or trouble.operation != "monitor":
+        return lines
+    ends = dict(sorted(trouble.failure.first.sources))
+    return [
+        line for line in lines if not line.source or line.source.line <= ends.get(line.source.file, line.source.line)
+    ]

@@ -1,0 +1,82 @@
+"""How the service of a failed operation ended, as systemd or the service itself reports it."""
+
+import re
+from collections.abc import Iterator
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_of
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.system_log import lines_between
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.troubles.model import Trouble
+from ha_report.times import SECOND
+
+_TOLD_TO_END = when_used(
+    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
+    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
+)
+_PROCESS_ENDED = when_used(
+    r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"
+)
+
+
+class EndedBy(Enum):
+    """What ended a service."""
+
+    ERROR = "error"  # it exited with a status other than 0
+    REQUEST = "request"  # it was stopped in good order, but not by the cluster
+    SIGNAL = "signal"  # of another process
+
+
+class ServiceEnd(NamedTuple):
+    """The end of a service's process."""
+
+    by: EndedBy
+    time_us: int  # in whole seconds
+    source: Source | None
+    status: str = ""  # the exit status, or the name of the signal
+
+
+@per_incident
+def service_end(incident: Incident, trouble: Trouble) -> ServiceEnd | None:
+    """Return how the service ended before its operation failed.  After a restart by hand, the failed start counts."""
+    ends = [] if trouble.timed_out or trouble.operation == "stop" else [*_ends_of_unit(incident, trouble)]
+    if ends:
+        return next((end for end in ends if end.by is EndedBy.ERROR), ends[0])
+    request = request_to_end(incident, trouble)
+    return ServiceEnd(EndedBy.REQUEST, request.time_us, request.source) if request else None
+
+
+def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
+    unit = unit_name(trouble.agent)
+    if unit is None or trouble.period is None or trouble.failure is None:
+        return
+    results = dict(sorted(trouble.failure.first.sources, reverse=True))
+    stopping = rf": Stopping (?:{re.escape(unit)} |Cluster Controlled {re.escape(trouble.agent_type or '')}\.)"
+    for time_us, line in lines_between(incident, trouble.node, *trouble.period):
+        source = Source(line.file, line.line)
+        is_earlier = line.line < results.get(line.file, 0) or time_us + SECOND <= trouble.period.end_us
+        if f" {unit}: " in line.text and (ended := _PROCESS_ENDED.search(line.text)):
+            yield ServiceEnd(EndedBy.ERROR if ended[1] else EndedBy.SIGNAL, time_us, source, ended[1] or ended[2])
+        elif trouble.operation == "monitor" and is_earlier and re.search(stopping, line.text):
+            yield ServiceEnd(EndedBy.REQUEST, time_us, source)
+
+
+def was_ended_from_outside(incident: Incident, trouble: Trouble) -> bool:
+    """Say whether something else ended a running service, which had thus survived all errors that it logged."""
+    end = service_end(incident, trouble)
+    return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
+
+
+def request_to_end(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+    """Return the line in which a service reports that it was told to end, before a monitor found it gone."""
+    if trouble.operation != "monitor" or trouble.time_us is None:
+        return None
+    own = (line for line in statements_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    # The cluster's own stop can be in the same second as the trouble.
+    return next(
+        (line for line in own if line.time_us + SECOND <= trouble.time_us and _TOLD_TO_END.search(line.words)), None
+    )

@@ -1,0 +1,283 @@
+"""Makes hypotheses of a row and of the causes that it lists, and tests these: each is confirmed, ruled out, or open."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import groupby
+
+from ha_report.diagnosis.advice.command_type import filled_in, real
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.investigation.error_classes import values_of
+from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis, HypothesisStatus
+from ha_report.diagnosis.investigation.program_messages import statement_with, statements_of
+from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_form import clause_of
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.model.configuration import OpenFile
+from ha_report.incident.model.core import has_name
+from ha_report.incident.nodes.boots import boots_by_node
+from ha_report.incident.nodes.path_users import named, path_users
+from ha_report.incident.operations.folded_failures import agent_message
+from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import clean
+from ha_report.knowledge.base import needs_service
+from ha_report.knowledge.model import OPEN_CAUSE, Advice, CandidateCause, CommandStep, Step, Symptom
+from ha_report.translation import Phrase
+
+_MOST_LINES = 30  # of an agent, its last ones: one that waits repeats its messages
+_MOST_PROOF = 3  # lines of the system log, and of lsof or fuser
+_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # of agents; they hold only if it is known that nothing else is set
+_WORDS = ("reason", "why", "error", "words")  # groups with a clause of the message, not with a name
+_READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
+
+
+def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> list[Hypothesis]:
+    """Return the hypothesis of a row, and then those of its candidates; `nodes` are all on which it happened."""
+    row = found.symptom
+    inquiry = Inquiry(incident, trouble, trouble.node or "", named=_names(incident, trouble, found, nodes))
+    pattern = re.compile(row.system_log) if row.system_log else None
+    proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MOST_PROOF] if pattern else []
+    inquiry = inquiry._replace(
+        messages=(Message(found.message),), context=tuple(Message(words_of(line)) for line in proof)
+    )
+    users = _users(incident, trouble, row, inquiry.named)[:_MOST_PROOF]
+    texts = [
+        found.message,
+        *map(agent_message, trouble.reports[-_MOST_LINES:]),
+        *trouble.reasons,
+        *map(words_of, proof),
+        *_on_account(inquiry),
+    ]
+    results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
+    checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
+    logged = Phrase("At that time the log says: {line}.", line=words_of(proof[0])) if proof else ""
+    is_shared = row.is_of_configuration and row.confidence == "certain"
+    of_row = Hypothesis(
+        Basis.ROW,
+        "likely" if users and found.proof == OPEN_CAUSE else found.proof,
+        _worded(row, row.title, inquiry.named),
+        _worded(row, row.cause, inquiry.named),
+        statement_with(incident, trouble, found.message),
+        parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
+        sources=tuple(user.source for user in users),
+        fix=_after_reboot(inquiry, row) or _remedy(inquiry, (*checks, *row.remedy)),
+        verify=tuple(lines_of(incident, row.verify, inquiry.named)),
+        row=row,
+        key=(row.id, sentence(row.title, found.groups)),
+        also_on=tuple(cluster_nodes(incident)) if is_shared else (),
+        time_helps=trouble.timed_out and row.time_helps and not found.of_service,
+    )
+    hypotheses = [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
+    return _held_against(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
+
+
+def _held_against(
+    inquiry: Inquiry, found: FoundSymptom, hypotheses: list[Hypothesis], result: TestResult
+) -> list[Hypothesis]:
+    """Return the hypotheses of a row after the test of what its title claims, on which its candidates rest as well."""
+    of_row, *others = hypotheses
+    if result.holds is None or (result.holds and not found.agent_known):
+        return hypotheses
+    if result.holds:
+        return [of_row._replace(confidence="certain", sources=(*of_row.sources, *result.sources)), *others]
+    proof = quotes(inquiry.incident, result.sources)
+    if not result.is_sure:
+        doubt = Part(Aspect.CAUSE, result.fact, proof)
+        return [
+            each._replace(
+                confidence="likely" if each.status is HypothesisStatus.SHOWN else each.confidence,
+                parts=(*each.parts, doubt),
+            )
+            if each.row
+            else each
+            for each in hypotheses
+        ]
+    unexplained = of_row._replace(
+        confidence="possible",
+        clause=Phrase("the files contradict its error message"),
+        cause="",
+        fix=_remedy(inquiry, _READ_LOG),
+        verify=(),
+        key=(*of_row.key, RULED_OUT),
+        also_on=(),
+    )
+    fact = Part(Aspect.RULED_OUT, result.fact, proof)
+    return [unexplained, Hypothesis(Basis.CANDIDATE, RULED_OUT, of_row.clause, parts=(fact,))]
+
+
+def _tested(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Return what the files say of a candidate, and the message that has its words.
+
+    Words that no line has rule nothing out: the line may be cut or lost.
+    """
+    if candidate.test:
+        return TESTS[candidate.test].run(inquiry), None
+    return found_words(candidate, texts) if candidate.words else (TestResult(None), None)
+
+
+def found_words(candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Return the values of a candidate's words, and the first text that has them; they can also span several texts."""
+    lines = [clean(text)[:SEARCHED] for text in texts]
+    whole = "; ".join(lines)[:SEARCHED]
+    found = [match for line in (*lines, whole) for match in candidate.pattern.finditer(line)]
+    if not found:
+        return TestResult(None), None
+    names = max(map(values_in, found), key=len)
+    return TestResult(holds=True, names=names), found[0].string if found[0].string in lines else None
+
+
+def _of_candidate(
+    inquiry: Inquiry,
+    found: FoundSymptom,
+    of_row: Hypothesis,
+    candidate: CandidateCause,
+    result: TestResult,
+    message: str | None,
+) -> Hypothesis:
+    incident, row = inquiry.incident, found.symptom
+    inquiry = inquiry._replace(named={**inquiry.named, **result.names})
+    clause = sentence(candidate.say, inquiry.named)
+    if not result.holds:
+        aspect, confidence = (Aspect.OPEN, "possible") if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
+        facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
+        return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
+    because = Phrase("{title}, because {why}", title=_worded(row, row.title, inquiry.named), why=clause)
+    waiting = (
+        node
+        for node in cluster_nodes(incident)
+        if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
+    )
+    return of_row._replace(
+        basis=Basis.CANDIDATE,
+        confidence=candidate.confidence if result.is_sure and found.agent_known else "likely",
+        clause=_worded(row, candidate.title, inquiry.named) if candidate.title else because,
+        cause=Phrase.joined([_worded(row, candidate.cause or row.cause, inquiry.named), result.fact]),
+        said=statement_with(incident, inquiry.trouble, message) if message else of_row.said,
+        sources=(*result.sources, *of_row.sources),
+        fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
+        key=(*of_row.key, candidate.say),
+        also_on=tuple(waiting),
+        time_helps=of_row.time_helps and candidate.time_helps,
+    )
+
+
+def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
+    """Return the values for the names in a row's texts."""
+    row = found.symptom
+    names = _of_resource(incident, trouble, nodes) if row.agents else {}
+    if row.error_class:  # a parameter with such a name can be about something else
+        names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
+        names |= values_of(clause_of(found.message))
+    names |= {**found.groups, **trouble.named}
+    names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
+    if users := _users(incident, trouble, row, names):
+        names["users"] = Phrase(" by {processes}", processes=named(users))
+    subject = filled_in(row.subject, real(names))
+    return {**names, "subject": subject} if subject else names
+
+
+def _of_resource(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+    """Return the parameters of a resource and what failed; of a fence device, also its agent and its likeliest plug."""
+    configured = parameters_of(incident, trouble.resource) if trouble.resource else None
+    parameters = {} if configured is None else {**_DEFAULTS, **configured}
+    names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
+    if (trouble.agent or "").startswith("stonith:") and trouble.agent != UNKNOWN_FENCE_AGENT:
+        plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
+        names |= {"agent": trouble.agent_type or "", "plug": plug}
+    node = trouble.node or Phrase("the node")
+    return names | {
+        "resource": trouble.resource or Phrase("the resource"),
+        "node": node,
+        "nodes": nodes or node,
+        "operation": trouble.operation or "operation",
+        "agent_type": agent_type(agent_of(incident, trouble.resource)) or "" if trouble.resource else "",
+        "time_us": str(trouble.time_us or ""),
+    }
+
+
+def _users(incident: Incident, trouble: Trouble, row: Symptom, names: Mapping[str, str]) -> list[OpenFile]:
+    """Return what uses the path that a row reports as in use."""
+    return path_users(incident, trouble.resource, trouble.node, str(sentence(row.in_use, names))) if row.in_use else []
+
+
+def _worded(row: Symptom, template: str, names: Mapping[str, str]) -> str:
+    """Return a text of a row.  Those of daemons are whole sentences, so the words that begin one get a capital letter."""
+    if row.programs and template.startswith("{"):
+        names = {**names, **{name: names[name][:1].upper() + names[name][1:] for name in _WORDS if name in names}}
+        if template.startswith("{node") and isinstance(names.get("node"), Phrase):
+            names = {**names, "node": Phrase("This node")}
+    return sentence(template, names)
+
+
+def _checks(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
+    """Yield the checks of candidates, without those that an earlier one includes."""
+    known: set[Step] = set()
+    for candidate in candidates:
+        if not known.issuperset(candidate.check):
+            known.update(candidate.check)
+            yield from candidate.check
+
+
+def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
+    """Return the steps that work in the cluster's last state: a service that is stopped cannot be asked."""
+    incident, resource = inquiry.incident, inquiry.resource
+    if any(map(_asks_service, steps)) and resource and inquiry.node in whereabouts(incident, resource).stopped:
+        steps = [*_without(steps, _asks_service)]
+        steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
+    if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
+        steps = [*_without(steps, _reads_system_log)]
+    return tuple(lines_of(incident, steps, inquiry.named))
+
+
+def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
+    """Yield the steps without the useless commands; where a sentence leads to one, without all that it leads to."""
+    sentences: list[Step] = []
+    for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
+        if are_sentences:
+            sentences = [*run]
+            continue
+        commands = [*run]
+        if is_useless(commands[0]):
+            yield from (step for step in sentences if not str(step).endswith(":"))
+        else:
+            yield from (*sentences, *(step for step in commands if not is_useless(step)))
+        sentences = []
+    yield from sentences
+
+
+def _asks_service(step: Step) -> bool:
+    return isinstance(step, CommandStep) and needs_service(step.name)
+
+
+def _reads_system_log(step: Step) -> bool:
+    return step == CommandStep("system.unit_log") or (isinstance(step, Advice) and step.function == "kernel_log")
+
+
+def _on_account(inquiry: Inquiry) -> list[str]:
+    """Return what was said of the account in the message: a server logs more than it tells its client."""
+    account = inquiry.named.get("account")
+    lines = statements_of(inquiry.incident, inquiry.trouble) if account else ()
+    return [line.words for line in lines if account and has_name(line.words, account)]
+
+
+def _after_reboot(inquiry: Inquiry, row: Symptom) -> tuple[str, ...]:
+    """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
+    failed_us = inquiry.trouble.time_us
+    boots = boots_by_node(inquiry.incident).get(inquiry.node, ()) if row.in_use and failed_us else ()
+    if inquiry.trouble.operation != "stop" or not any(boot.time_us > (failed_us or 0) for boot in boots):
+        return ()
+    words = {"node": inquiry.node, "resource": inquiry.resource}
+    return (
+        Phrase(
+            "{node} has booted since. Make whatever used {resource} there a resource that is ordered after it.", **words
+        ),
+    )

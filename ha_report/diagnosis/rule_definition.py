@@ -1,0 +1,55 @@
+"""Defines a rule, a function from the incident to findings, and how sure these findings are."""
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from ha_report.diagnosis.advice import watch
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.knowledge.model import OPEN_CAUSE
+
+__all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "rule", "with_shown_confidence"]
+
+CONFIDENCES = ("certain", "likely", "possible")
+
+
+class Rule(NamedTuple):
+    """A rule, and how the engine treats its findings.
+
+    `ha-report rules` shows the docstring of `find`, and the texts in `ha_report/knowledge/data/rules.toml`.
+    """
+
+    id: str  # stable: it is in report.json
+    # Its arguments are the incident, and with `after_others` or `last_resort` the findings of all other rules.
+    find: Callable[..., Iterator[Finding]]
+    topic: Topic = Topic.FAULT  # of its claims
+    depth: Depth = Depth.CAUSE  # the most that they explain
+    repeats: bool = False  # repeated findings on a node or resource are merged into one with a count
+    general: bool = False  # only names the failed operation: of two equally good explanations, the other stays
+    last_resort: bool = False  # is dropped if any other rule explains the same failure
+    until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
+    after_others: bool = False  # looks at what no other rule explains
+
+    def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
+        """Yield the findings of the rule; `findings` are those of the other rules."""
+        for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
+            claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
+            # Steps against a trouble have worked if the status shows it, unless the rule knows a better way.
+            is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
+            verify = finding.verify or ((watch(incident),) if is_repair else ())
+            yield finding._replace(rule=self.id, claim=claim, verify=verify)
+
+
+def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:
+    """Return the decorator that makes a rule of a function; `traits` are the other fields of `Rule`."""
+    return lambda find: Rule(name, find, **traits)
+
+
+def rank_of(confidence: str) -> int:
+    """Return a sort key, the surest first; a proved failure ranks first even if its cause is open."""
+    return CONFIDENCES.index("certain" if confidence == OPEN_CAUSE else confidence)
+
+
+def with_shown_confidence(finding: Finding) -> Finding:
+    """Return a finding with the confidence in its cause, as reports show it."""
+    return finding._replace(confidence="likely") if finding.confidence == OPEN_CAUSE else finding

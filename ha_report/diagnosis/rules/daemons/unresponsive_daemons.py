@@ -1,0 +1,100 @@
+"""Cluster daemons that are frozen, or did not answer while a bundle was collected.
+
+Source: docs/bundle.md for the manifest.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import cluster_daemons, system, watch
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.lookups import collected_nodes, machine_facts
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.history.last_state import has_stopped_cluster, is_node_up
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import CollectedNode, RunningProcess
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.translation import Phrase
+
+# The beginnings of the names of the collected items whose commands need a daemon's answer.
+_ITEMS = {
+    "pacemaker-based": ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate"),
+    "pacemaker-fenced": ("fence_",),
+    "corosync": ("corosync", "quorum", "members", "qdevice"),
+}
+
+
+@rule("daemon-unanswering")
+def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
+    """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
+    frozen = list(_frozen_daemons(incident))
+    yield from frozen
+    for node in collected_nodes(incident):
+        if any(finding.node == node.name for finding in frozen):
+            continue  # the other daemons wait for it
+        of_pacemaker = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
+        if has_stopped_cluster(incident, node.name) and any(name.startswith(of_pacemaker) for name in node.unanswered):
+            continue  # Pacemaker does not run there, so it is the host that is slow
+        slow = tuple(f"{node.name}/{name}" for name in node.unanswered)
+        if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in incident.snapshots):
+            continue  # a command that ran out of time had its answer: the host is slow
+        hung = {daemon: [name for name in node.unanswered if name.startswith(each)] for daemon, each in _ITEMS.items()}
+        if daemons := [daemon for daemon, items in hung.items() if items]:
+            yield _unanswering_finding(incident, node, daemons, [name for items in hung.values() for name in items])
+
+
+def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
+    """Yield the daemons that a list of processes shows in the state T (ps(1))."""
+    for node, facts in machine_facts(incident):
+        for process in facts.processes:
+            if process.is_stopped and process.name in CLUSTER_DAEMONS:
+                yield _frozen_finding(incident, process.host or node, process)
+
+
+def _frozen_finding(incident: Incident, node: str | None, process: RunningProcess) -> Finding:
+    where = node or Phrase("the node")
+    return Finding(
+        confidence="certain",
+        title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
+        cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
+        node=node,
+        evidence=quotes(incident, [process.source]),
+        remedy=(
+            Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=where),
+            cluster_daemons.DAEMON_STATE.given(daemon=process.name),
+            Phrase("Quit the debugger, or resume the process. The cluster may then move resources or fence the node:"),
+            cluster_daemons.CONTINUE_PROCESS.given(pid=str(process.pid)).on(node),
+        ),
+        verify=(Phrase("This must respond immediately on {node}:", node=where), watch(incident)),
+    )
+
+
+def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
+    lines = [
+        event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
+    ]
+    waits = Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it."))
+    return Finding(
+        confidence=OPEN_CAUSE if lines else "likely",
+        title=Phrase.counted(
+            "{daemon} is not responding on {node}: commands that need it hang",
+            "{daemon} are not responding on {node}: commands that need them hang",
+            len(daemons),
+            daemon=listed(daemons),
+            node=node.name,
+        ),
+        cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
+        parts=(
+            Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded.")),
+            *([waits] if is_node_up(incident, node.name) else []),
+        ),
+        node=node.name,
+        evidence=quotes(incident, [*lines[:3], node.source]),
+        remedy=(
+            Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=node.name),
+            system.CLUSTER_PROCESSES,
+            Phrase("If it does not recover, restart Pacemaker on that node. This moves its resources away."),
+        ),
+        verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(incident)),
+    )

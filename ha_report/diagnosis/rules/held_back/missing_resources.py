@@ -1,0 +1,113 @@
+"""Resources that are missing: a status does not list them, the configuration has lost them, or they have no replica.
+
+Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import look_closer, watch
+from ha_report.diagnosis.reason_chain.obstacles import Obstacles
+from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.incident.cluster_config.lookups import states_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.history.disabled_periods import vanished
+from ha_report.incident.history.hidden_resources import hidden_resources
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.core import PROMOTED, base_name
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.reasons.pasted import bans_on
+from ha_report.translation import Phrase
+
+
+def left_out_resources(incident: Incident) -> Iterator[Finding]:
+    """Yield that the status lists only active resources while others do not run; a notice if all of those are disabled."""
+    hidden = hidden_resources(incident)
+    if hidden is None:
+        return
+    disabled = Phrase.counted(
+        "{count} is disabled: somebody set its target-role to Stopped.",
+        "{count} are disabled: somebody set their target-role to Stopped.",
+        hidden.disabled,
+    )
+    yield Finding(
+        severity="warning" if hidden.missing > hidden.disabled else "notice",
+        confidence="likely",
+        title=Phrase.counted(
+            "{count} of {all} resource instances is not running, and the status does not name it",
+            "{count} of {all} resource instances are not running, and the status does not name them",
+            hidden.missing,
+            all=hidden.configured,
+        ),
+        cause=Phrase.joined([Phrase("This status lists only active resources."), disabled if hidden.disabled else ""]),
+        evidence=quotes(incident, [hidden.source]),
+        remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
+    )
+
+
+def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield that the cluster has gone back to a version of its configuration that lacks resources which are down."""
+    if names := [name for name in stopped if name in vanished(incident)]:
+        last, used = vanished(incident)[names[0]]
+        words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}
+        yield not_started(
+            incident,
+            names,
+            Phrase("the cluster has gone back to an older configuration"),
+            Phrase("Its version (epoch) fell from {last} to {used}. A deletion would have raised it.", **words),
+            quotes(incident, [last.source, used.source]),
+            (Phrase("Restore the configuration with cibadmin, crm or pcs. {file} contains version {last}.", **words),),
+        )
+
+
+def missing_replicas(incident: Incident) -> Iterator[Finding]:
+    """Yield the promotable resources without a replica, though another node is up and nothing is known to have failed."""
+    failed = {failure.resource for failure in failures(incident)}
+    up = _nodes_up(incident)
+    promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}
+    for name, instance in promoted.items():
+        others = [state for state in states_of(incident, name) if state.node != instance.node]
+        stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
+        if name in failed or not stopped or any(state.runs for state in others):
+            continue
+        finding = Finding(
+            severity="warning",
+            confidence="likely",
+            title=Phrase(
+                "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
+                resource=name,
+                nodes=listed(node or "" for node in stopped),
+                promoted=instance.node,
+            ),
+            cause=Phrase("These files do not show why."),
+            resource=name,
+            node=stopped[0],
+            evidence=line_of(incident, stopped[0] or "", "topped"),
+            remedy=(
+                Phrase("Check the fail counts:"),
+                watch(incident),
+                *look_closer(incident, name, stopped[0], None),
+            ),
+            verify=(Phrase("It must run on both nodes:"), watch(incident)),
+        )
+        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node or ""))
+        yield _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False)) if bans else finding
+
+
+def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:
+    """Return the finding with the constraints that keep the replica from its nodes."""
+    return finding._replace(
+        confidence="certain",
+        cause="",
+        parts=bans.parts(incident, finding.title),
+        evidence=(*quotes(incident, bans.sources(bans.roots)), *finding.evidence),
+        remedy=bans.remedy(incident),
+    )
+
+
+def _nodes_up(incident: Incident) -> set[str | None]:
+    """Return the nodes that a status shows online, or on which a resource runs."""
+    online = {node.name for node in incident.nodes if (node.state or "").lower() == "online"}
+    return online | {state.node for state in incident.resources if state.runs}

@@ -1,0 +1,144 @@
+"""Messages that report a problem, where nothing else is known and no recovery follows: what they mean.
+
+What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from ha_report.diagnosis.advice import clear_bans
+from ha_report.diagnosis.claims.subjects import is_unanswered
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, explained, hypothesis_of
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import collected_nodes, configurations
+from ha_report.incident.event_lookups import cluster_events, events_of, quotes
+from ha_report.incident.history.later_recovery import (
+    end_of_set_up,
+    is_about_unnamed_dc,
+    is_node_accounted_for,
+    is_of_set_up,
+    is_overtaken,
+)
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.pasted_text import pasted_text
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.nodes.ended_units import is_about_other_unit
+from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import TroubleKind
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.base import lone_reports
+from ha_report.knowledge.model import Symptom
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+_QUOTED = 4
+_NAMED = ("writer", "node", "resource", "operation", "value", "reason", "status")  # fields of events that rows name
+_LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
+
+
+@rule("lone-report", after_others=True)
+def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
+    if not is_unanswered(incident, findings):
+        return
+    told = {finding.node for finding in findings if finding.node and finding.time}
+    for row in lone_reports():
+        if incident.snapshots and not row.beside_status:
+            continue
+        events = [
+            event
+            for event in events_of(incident, row.event or "")
+            if _is_meant(row, event) and _stands(incident, event)
+        ]
+        if row.severity != "error":  # a notice on what happened to the node knows more
+            events = [event for event in events if event.node not in told]
+        if events:
+            yield _finding(incident, row, events)
+            return
+
+
+def meaning_of(incident: Incident, event: Event) -> Finding | None:
+    """Return what a message means by itself; None if no row knows it, or if other files or later lines know better."""
+    if incident.snapshots or any(configurations(incident)):
+        return None
+    row = next((row for row in lone_reports() if row.event == event.kind and _is_meant(row, event)), None)
+    return _finding(incident, row, [event]) if row and _stands(incident, event) else None
+
+
+def _stands(incident: Incident, event: Event) -> bool:
+    if is_of_set_up(event.time_us, end_of_set_up(incident)) or (event.time_us is None and collected_nodes(incident)):
+        return False
+    if is_about_other_unit(incident, event.program, event.text) and not _is_all_there_is(incident, event):
+        return False
+    source = Source(event.file, event.line)
+    return not (is_overtaken(incident, source, event.time_us, event.resource) or is_node_accounted_for(incident, event))
+
+
+def _is_all_there_is(incident: Incident, event: Event) -> bool:
+    """Say whether the files end with an event, and have nothing of a cluster."""
+    return not (incident.snapshots or cluster_events(incident)) and is_at_the_end(incident, event.time_us)
+
+
+def _is_meant(row: Symptom, event: Event) -> bool:
+    if row.values and event.value not in row.values:
+        return False
+    if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
+        return False
+    return row.succeeded is None or worked(event) == row.succeeded
+
+
+def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
+    event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
+    names = {name: str(value) for name in _NAMED if (value := getattr(event, name))}
+    draft = Finding(
+        severity=row.severity,
+        confidence="likely",
+        node=event.node,
+        resource=event.resource,
+        time=utc(event.time_us),
+        evidence=quotes(incident, events[:_QUOTED]),
+    )
+    trouble = from_failures.of_reports(incident, TroubleKind.MESSAGE, events[:_QUOTED], names)
+    explanation = explain(
+        incident, trouble, hypothesis_of(draft), FoundSymptom(row, {}, agent_known=False, message=event.text)
+    )
+    if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
+        explanation = explanation._replace(
+            headline=explanation.cause.said and explanation.cause.said._replace(speaker="")
+        )
+    finding = explained(incident, draft, explanation, FindingFrame())
+    return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
+
+
+def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
+    """Return the finding with the constraints that a move or ban left behind, if the text has any of the resource."""
+    lines = [line for text in pasted_text(incident).values() for line in text]
+    found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
+    left = {name: line for name, line in found.items() if _is_for(name, finding.resource or "")}
+    if not left or finding.resource is None:
+        return finding
+    return finding._replace(
+        cause=Phrase(
+            "A command that moved or banned it left a constraint behind: {names}. Such a constraint stays in effect"
+            " until it is removed.",
+            names=listed(left),
+        ),
+        evidence=(*finding.evidence, *left.values()),
+        remedy=(
+            Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:"),
+            clear_bans(incident, finding.resource),
+            *finding.remedy,
+        ),
+    )
+
+
+def _is_for(constraint: str, resource: str) -> bool:
+    """Say whether an id such as "cli-ban-db-clone-on-red" is of a resource, or of its clone or group."""
+    return re.search(rf"[-_]{re.escape(resource)}(?:-|$)", constraint) is not None

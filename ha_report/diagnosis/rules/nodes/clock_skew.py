@@ -1,0 +1,142 @@
+"""Clocks of nodes that differ: measured while a bundle was collected, or derived from the order of log lines."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+
+from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.cluster_config.lookups import collected_nodes
+from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import CollectedNode
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.membership_changes import joint_memberships
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.tolerances import CLOCKS, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
+from ha_report.incident.wording.phrases import plural
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+_MINUTE_S, _HOUR_S = 60, 3600
+_PAIR = 2
+_LEAST = 2  # pairs of lines that must agree
+
+
+def _measured_skew(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes whose clock differs from that of most; of two nodes, from the one nearer to the collector's."""
+    clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
+    offsets = list(clocks.values())
+    usual_s = sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
+    for node, offset_s in clocks.items():
+        if abs(offset_s - usual_s) >= CLOCKS_DIFFER_S:
+            yield _clock_finding(incident, node, offset_s - usual_s)
+
+
+def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float) -> Finding:
+    impact = Phrase(
+        "The times in the logs from {node} are also wrong from the moment its clock drifted. Time-based rules and"
+        " failure-timeout do not work as configured.",
+        node=node.name,
+    )
+    return Finding(
+        severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
+        confidence="certain",
+        title=Phrase(
+            "The clock on {node} is {duration} {direction} the clocks of the other nodes",
+            node=node.name,
+            duration=_duration(abs(difference_s)),
+            direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
+        ),
+        parts=(Part(Aspect.MEANING, impact),),
+        node=node.name,
+        evidence=quotes(incident, [node.source]),
+        remedy=(
+            Phrase(
+                "On {node}, check whether a time service controls the clock. Slew the clock; never step it:",
+                node=node.name,
+            ),
+            system.CLOCK_SOURCE,
+        ),
+        verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
+    )
+
+
+def _duration(seconds: float) -> str:
+    if seconds >= _HOUR_S:
+        return Phrase("{count} h", count=f"{seconds / _HOUR_S:.3g}")
+    if seconds >= _MINUTE_S:
+        return Phrase("{count} min", count=f"{seconds / _MINUTE_S:.3g}")
+    return Phrase("{count} s", count=f"{seconds:.3g}")
+
+
+def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes that did something earlier, or much later, by their own clock than the DC requested it."""
+    differences: dict[tuple[str, str], list[int]] = defaultdict(list)
+    lines: dict[tuple[str, str], tuple[Event, Event]] = {}
+    for request, done in _pairs(incident):
+        pair, times = (request.writer or "", done.writer or ""), (request.time_us or 0, done.time_us or 0)
+        if not between(joint_memberships(incident, *pair), *sorted(times)):  # else the operation had another request
+            differences[pair].append(times[1] - times[0])
+            lines.setdefault(pair, (request, done))
+    for (dc, node), of_pair in differences.items():
+        of_pair.sort()
+        middle = (of_pair[(len(of_pair) - 1) // 2] + of_pair[len(of_pair) // 2]) / 2  # `statistics` is slow to load
+        is_ahead = (
+            min(of_pair) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
+        )  # or only slow
+        if len(of_pair) >= _LEAST and (middle < -CLOCKS or is_ahead):
+            clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
+            yield Finding(
+                severity="warning",
+                confidence="likely",
+                title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
+                if middle < 0
+                else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),
+                cause=Phrase(
+                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}.",
+                    operations=plural(len(of_pair), "operation"),
+                    dc=dc,
+                    node=node,
+                    sooner=Phrase("earlier") if middle < 0 else Phrase("later"),
+                ),
+                parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
+                node=node,
+                time=utc(lines[dc, node][0].time_us),
+                evidence=quotes(incident, lines[dc, node]),
+                remedy=(Phrase("Synchronize the clocks of all nodes:"), system.CLOCK_SOURCE),
+                verify=(Phrase("Run this on all nodes at the same time:"), system.CLOCK),
+            )
+
+
+def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
+    """Yield the requests of a DC to other nodes, each with the node's own line on starting that operation."""
+    requests = _by_operation(
+        (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
+    )
+    done = _by_operation(events_of(incident, "operation-requested", "operation-started") if requests else (), "writer")
+    for key, requested in requests.items():
+        events = [event for event in done.get(key, []) if event.kind == "operation-requested"] or done.get(key, [])
+        if len(events) == len(requested):  # so that they can be paired by their order, without a clock
+            yield from (
+                (first, second)
+                for first, second in zip(requested, events, strict=True)
+                if first.time_us and second.time_us and abs(second.time_us - first.time_us) < LONGEST_OPERATION
+            )
+
+
+def _by_operation(events: Iterable[Event], place: str) -> dict[tuple[object, ...], list[Event]]:
+    found: dict[tuple[object, ...], list[Event]] = defaultdict(list)
+    for event in distinct_events(events):
+        found[getattr(event, place), event.resource, event.operation, event.interval_ms or 0].append(event)
+    return found
+
+
+@rule("clock-skew")
+def clock_skew(incident: Incident) -> Iterator[Finding]:
+    """Say that the clocks of two nodes differ, so that times in their logs cannot be compared.
+
+    The collector measures the difference.  Without that, it is derived from operations that a node started, by its own
+    clock, before another node requested them.
+    """
+    measured = list(_measured_skew(incident))
+    yield from measured or _skew_in_logs(incident)

@@ -1,0 +1,74 @@
+"""Finds nodes that lost all others at once and the quorum with them: most likely the node itself was cut off."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import datetime
+
+from ha_report.diagnosis.advice import LINKS, QUORUM, networking
+from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.event_lookups import logged_during, quotes
+from ha_report.incident.facts.episodes import Episode, episodes, quorum_lost_in
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.incident.troubles.model import TimeRange
+from ha_report.incident.wording.phrases import listed
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+_MEMBERS = when_used(r"\bmembers=(\d+)|Members\[(\d+)\]")
+
+
+def lonely_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
+    """Yield the nodes that lost the quorum and several others in one moment, with these losses, which no other reports."""
+    groups: dict[tuple[str, datetime | None], list[Episode]] = defaultdict(list)
+    for departure, episode in episodes(incident).items():
+        if departure.kind in ("lost", "left") and len(episode.fact.others) == 1:
+            noticed = utc(departure.time_us)
+            groups[episode.fact.others[0], noticed and noticed.replace(microsecond=0)].append(episode)
+    for (node, _), lost in groups.items():
+        if len(lost) == 1 or seen_only_by_cut_off(incident, lost[0].departure):
+            continue
+        if quorum := quorum_lost_in(incident, lost[0]):
+            yield _cut_off(incident, node, lost, quorum), lost
+
+
+def _why(incident: Incident, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
+    """Return the likeliest cause: a fault of a node's own network explains more than many crashes."""
+    if faults:
+        return Phrase("its network interface {name} failed", name=faults[0].reason)
+    reports = logged_during(incident, node, period, "quorum", "membership")
+    counts = [found[1] or found[2] for event in reports if (found := _MEMBERS.search(event.text))]
+    if not counts or counts[-1] == "1":
+        return Phrase("most likely it was cut off from the network")
+    return Phrase("the network between the parts of the cluster failed, or several nodes went down together")
+
+
+def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -> Finding:
+    first, period = lost[0].departure, trouble_of_episode(incident, lost[0]).period
+    changes = logged_during(incident, node, period, "nic-link")
+    faults = [event for event in changes if (event.value or "").lower() not in ("up", "gained")]
+    reports = [episode.departure.reports[0] for episode in lost[:2]]
+    return Finding(
+        confidence="certain" if faults else "likely",
+        title=headline(incident, quorum, _why(incident, node, period, faults)),
+        cause=Phrase(
+            "It lost contact with {others} at once. They may be healthy and see each other.",
+            others=listed(episode.node for episode in lost),
+        ),
+        node=name_of(node),
+        claim=Claim(includes_quorum=True, facts=ids_of(quorum)),
+        time=utc(first.time_us),
+        evidence=quotes(incident, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
+        remedy=(
+            Phrase("Check the network on {node}: interface, driver, cable, switch port:", node=node),
+            networking.INTERFACES.on(node),
+            LINKS.on(node),
+        ),
+        verify=(Phrase("All nodes must be listed as members:"), QUORUM),
+    )

@@ -1,0 +1,228 @@
+"""Nodes that left the cluster without a shutdown: lost or fenced.
+
+Sources: `crm_update_peer_state()` and `peer_update_callback()` of the controller, exec/totemsrp.c of corosync,
+heartbeat.c of Heartbeat.
+"""
+
+from collections.abc import Iterator
+from functools import partial
+
+from ha_report.diagnosis.advice import look_for_node, watch
+from ha_report.diagnosis.advice.absent_nodes import find_out, look_outside, rejoin
+from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rules.nodes.isolated_nodes import lonely_nodes
+from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, why_outside
+from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
+from ha_report.incident.event_lookups import (
+    logged_during,
+    quotes,
+)
+from ha_report.incident.facts.episodes import Episode, episodes, fact_of_fencing, is_fenced_for_failure, quorum_lost_in
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.facts.of_fencing import request_facts
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.reboot_causes import ShutdownKind
+from ha_report.incident.history.remaining_effects import starts_under_way
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.nodes.conflicting_memberships import separated_nodes
+from ha_report.incident.nodes.daemon_deaths import causing_death
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.nodes.stalls import stall_of
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.incident.wording.statements import began
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+_BY_STONITH_ADMIN = Phrase(
+    "The request came from stonith_admin: an administrator or a script ran it, or pcs stonith fence."
+)
+
+
+@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
+def node_lost(incident: Incident) -> Iterator[Finding]:
+    """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
+
+    Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
+    had just died, the loss is part of that finding (daemon-died).
+    """
+    lonely = list(lonely_nodes(incident))
+    yield from (finding for finding, _ in lonely)
+    explained = {episode.fact for _, lost in lonely for episode in lost}
+    for departure, episode in episodes(incident).items():
+        if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
+            continue
+        explained.add(episode.fact)
+        if seen_only_by_cut_off(incident, departure) or causing_death(incident, departure) is not None:
+            continue
+        was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
+        if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
+            continue
+        yield _fenced(incident, episode) if was_member else _lost(incident, episode)
+    if separated_nodes(incident) is None:
+        yield from offline_nodes(incident)
+
+
+def _lost(incident: Incident, episode: Episode) -> Finding:
+    """Return the finding on a lost node, with the cause that its episode shows or the change just before."""
+    node, noticed_us = episode.node, episode.departure.time_us
+    first, last = tuple(_find_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
+    draft = _draft(incident, episode)._replace(remedy=(*first, *_find_cause(incident, episode), *last))
+    frame = FindingFrame(partial(loss_headline, incident, episode.fact), first, last)
+    finding = investigated(incident, draft, trouble_of_episode(incident, episode), frame)
+    is_own_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or stall_of(incident, node, noticed_us)
+    if not is_own_fault and (suspect := suspect_of_loss(incident, [node], noticed_us)):
+        title = loss_headline(incident, episode.fact, None) if finding.claim.is_cause_unknown else finding.title
+        parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
+        finding = finding._replace(title=title + suspect.clause, parts=parts, remedy=remedy)
+    return finding if _is_unclean(episode) else finding._replace(confidence="likely")
+
+
+def _draft(incident: Incident, episode: Episode) -> Finding:
+    departure, absence = episode.departure, episode.absence
+    quorum = None if episode.fenced else quorum_lost_in(incident, episode)
+    remote = _failed_connections(incident, episode.node)
+    last_sign = absence.last_sign if absence and episode.onset is Onset.ABRUPT and not episode.boot_end else None
+    results = [fencing.results[0] for fencing in absence.fencings[:1]] if absence else []
+    return Finding(
+        severity=_severity(episode),
+        confidence=OPEN_CAUSE if _is_unclean(episode) else "likely",
+        title=_title(incident, episode, quorum),
+        resource=episode.node if remote else None,
+        node=name_of(episode.node),
+        time=utc(departure.time_us),
+        evidence=joined(
+            (line for failure in remote for line in result_lines(incident, failure)),
+            quotes(incident, [*departure.proof[:2], departure.reports[0], last_sign, *results]),
+        ),
+        references=(
+            'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
+        ),
+        parts=(*_circumstances(incident, episode), *why_outside(incident, episode.boot_end)),
+        verify=(watch(incident),),
+        claim=Claim(
+            depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,
+            resources=_to_be_moved(incident, episode),
+            over_us=_superseded_us(incident, episode),
+            includes_quorum=quorum is not None,
+            facts=ids_of(episode.fact, quorum),
+        ),
+    )
+
+
+def _superseded_us(incident: Incident, episode: Episode) -> int | None:
+    """Return when a node rejoined that is away again at the end, which this loss then does not explain."""
+    end = episode.fact.end
+    return end.latest_us if end and is_node_up(incident, episode.node) is False else None
+
+
+def _severity(episode: Episode) -> str:
+    """Return the severity of a loss.  While the node cannot be fenced, that is the error."""
+    if episode.departure.kind == "left":
+        return "notice"
+    is_unfenced = episode.absence and episode.absence.fencings and not episode.fenced
+    return "warning" if is_unfenced and episode.fact.lasts else "error"
+
+
+def _is_unclean(episode: Episode) -> bool:
+    """Say whether the files prove that the node did not shut down."""
+    is_reported = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in episode.departure.proof)
+    return is_reported or episode.onset in (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
+
+
+def _title(incident: Incident, episode: Episode, quorum: Fact | None) -> Phrase:
+    """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
+    departure = episode.departure
+    if quorum and departure.kind == "lost":
+        effect = began(incident, [quorum], None).text
+        return Phrase("{title}; {effect}", title=headline(incident, episode.fact), effect=effect)
+    has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
+    if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):
+        return loss_headline(incident, episode.fact, Phrase("it crashed, froze, or lost power or its network"))
+    return headline(incident, episode.fact)
+
+
+def _circumstances(incident: Incident, episode: Episode) -> Iterator[Part]:
+    """Yield what shows how the node left, and what the files leave open."""
+    departure, end, fenced = episode.departure, episode.boot_end, episode.fenced
+    if end and end.how is ShutdownKind.ABRUPT and episode.onset is Onset.ABRUPT:
+        yield silent_end(incident, end)
+        if fenced and not fenced.by_hand:
+            yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
+    elif any(event.kind == "node-left-unclean" for event in departure.proof) and not end:
+        yield Part(Aspect.CAUSE, Phrase("It did not send the leave message that a node sends when it shuts down."))
+    elif episode.onset is Onset.LOST and not (departure.proof or departure.back_us or end):
+        yield Part(
+            Aspect.OPEN, Phrase("These files do not show whether it was shut down, crashed or lost its network.")
+        )
+    if departure.kind == "lost" and fencing_is_off(incident):
+        yield Part(Aspect.MEANING, Phrase("Fencing is off, so nothing makes sure that a lost node is down."))
+    if departure.kind == "lost" and episode.fact.lasts and not (fenced or end):
+        sentence = Phrase("If {node} is only cut off, it may still be running its resources.", node=episode.node)
+        yield Part(Aspect.MEANING, sentence)
+
+
+def _to_be_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
+    """Return the resources that the scheduler is still moving off a lost node: the logs may begin after their start."""
+    pending = {base_name(start.resource or "") for start, _ in starts_under_way(incident)}
+    observers = episode.fact.others if pending else ()
+    plans = (plan for node in observers for plan in logged_during(incident, node, episode.fact.span, "action-planned"))
+    moved = (base_name(plan.resource or "") for plan in plans if f"{episode.node} ->" in (plan.value or ""))
+    return tuple(dict.fromkeys(name for name in moved if name in pending))
+
+
+def _find_node(incident: Incident, episode: Episode) -> Iterator[str]:
+    if episode.fact.lasts and not (episode.boot_end or is_node_up(incident, episode.node)):
+        observer = episode.departure.reports[0].writer
+        yield from look_for_node(incident, episode.node, observer, fenced=episode.fenced is not None)
+
+
+def _find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
+    if episode.boot_end and episode.onset is Onset.ABRUPT:
+        return look_outside(incident, episode.boot_end)
+    return find_out(incident, episode.node, episode.departure.time_us)
+
+
+@per_incident
+def _failed_connections(incident: Incident, node: str) -> list[Failure]:
+    return [failure for failure in failures(incident) if failure.resource == node and failure.is_remote_connection]
+
+
+def _fenced(incident: Incident, episode: Episode) -> Finding:
+    """Return the finding that a member was fenced, or was to be, with the cluster's reason."""
+    departure, request = episode.departure, episode.absence and episode.absence.request
+    decisions = (request.decision if request else None, *departure.proof)
+    reason = next(
+        (each.reason for each in decisions if each and each.kind == "fencing-scheduled" and each.reason), None
+    )
+    by_hand = "termination was requested" in (reason or "")
+    is_of_client = not reason and any("stonith_admin" in event.text for event in departure.proof)
+    fact = request_facts(incident)[request] if request else episode.fact
+    if episode.fenced:
+        fact = fact_of_fencing(incident, episode.fenced)
+    return Finding(
+        severity="notice" if by_hand else "error",
+        confidence="certain" if reason else "likely",
+        title=headline(incident, fact, Phrase("an administrator requested it") if by_hand else reason),
+        cause=_BY_STONITH_ADMIN if is_of_client else "",
+        node=episode.node,
+        time=utc(departure.time_us),
+        evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources]),
+        remedy=(
+            Phrase("If this was intended, there is nothing to do.")
+            if by_hand or is_of_client
+            else Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node),
+            *rejoin(incident, episode.node, departure.time_us),
+        ),
+        claim=Claim(depth=Depth.CAUSE if reason or is_of_client else Depth.FAILURE, facts=ids_of(fact, episode.fact)),
+    )

@@ -1,0 +1,366 @@
+"""Failures because an agent or its program is missing (rc 5), or a parameter is wrong (rc 2 and 6).
+
+Sources: OCF resource agent API; agents of resource-agents; `unpack_rsc_op()` of the scheduler for the consequences.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import partial
+
+from ha_report.diagnosis.advice import (
+    CHECK_CONFIGURATION,
+    CLEAN_UP,
+    CLONE_ATTRIBUTES,
+    check,
+    cleanup,
+    look_closer,
+    set_clone_meta,
+    set_parameter,
+    show_resource,
+    system,
+    validate,
+    watch,
+)
+from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.investigation.address_attempts import attempt_of
+from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.operations.silent_agents import what_may_be_missing
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.ip_addresses import is_address, is_link_down
+from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, resource_of
+from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.nodes.node_network import ip_of
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason
+from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent, runs_elsewhere
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
+from ha_report.translation import Phrase
+
+_ABSENT = when_used(
+    r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"
+    r"[\w./-]+: No such file or directory|\S+ not found or is not an executable)"
+)
+# The agent's file exists but cannot be run: services_linux.c of Pacemaker 2.1 and later, and of 1.1.
+_NOT_EXECUTABLE = when_used(r"unable to execute file|Cannot execute '[^']+': Permission denied")
+_MENTIONS_ABSENCE = when_used(
+    r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
+)
+_OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
+_COMMON = 4  # shorter names and values can be in a sentence by chance
+# Messages of agents that name the wrong parameter.
+_PARAMETERS = (
+    (when_used(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
+    (when_used(r"inet6? prefix is expected rather than \"(?P<value>[^\"/]*)"), "ip"),
+    (when_used(r"\(the (?P<name>\w+) parameter\) is mandatory"), None),
+    (when_used(r"[Ii]nvalid netmask specification \[(?P<value>[^\]]*)\]|Bogus netmask"), "cidr_netmask"),
+    (when_used(r"Invalid broadcast address \[(?P<value>[^\]]*)\]"), "broadcast"),
+    (when_used(r"'(?P<name>\w+)' parameter is mandatory"), None),
+    (when_used(r"unrecognized arp_sender value: (?P<value>\S+)"), "arp_sender"),
+    (when_used(r"[Ii]nvalid OCF_RESKEY_(?P<name>\w+)(?: \[(?P<value>[^\]]*)\])?"), None),
+    (when_used(r"Interface label \[(?P<value>[^\]]*)\] exceeds"), "iflabel"),
+    (when_used(r"Configuration file (?P<value>\S+) (?:not found|doesn't exist|does not exist)"), "configfile"),
+    (when_used(r"(?P<name>[a-z_]+) can't be empty"), None),
+)
+
+
+@rule("agent-missing")
+def agent_missing(incident: Incident) -> Iterator[Finding]:
+    """Say that a program, or the agent itself, is not installed on the node.
+
+    rc 5 (not installed) bans the resource from that node only, and other nodes are tried.  The same holds for an agent
+    that exists but cannot be executed.
+    """
+    by_split = failures_by_split(incident)
+    for failures in related_failures(
+        incident, lambda failure: _is_missing(failure) and failure not in by_split, whole=True
+    ):
+        not_executable = [failure for failure in failures if _is_not_executable(failure)]
+        if not_executable:
+            yield from findings_on(incident, not_executable, partial(_not_executable, incident))
+        missing = [failure for failure in failures if failure not in not_executable]
+        harmless = [failure for failure in missing if runs_elsewhere(incident, failure)]
+        for part in (harmless, [failure for failure in missing if failure not in harmless]):
+            if part:
+                yield from findings_on(incident, part, partial(_missing, incident))
+
+
+def _is_missing(failure: Failure) -> bool:
+    if failure.is_fence_device or failure.timed_out or failure.is_remote_connection:
+        return False
+    if is_link_down(failure) or (is_address(failure) and "findif" in (failure.reason or "")):
+        return False  # resource-agents 4.17 answers 5 for a missing route or a link that is down
+    absent = failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "").lower() == "not installed"
+    return absent or _is_not_executable(failure)
+
+
+def _is_not_executable(failure: Failure) -> bool:
+    """Say whether the file exists, but the kernel refused to run it; without its interpreter the answer is "not installed"."""
+    return failure.rc in (OcfRc.INSUFFICIENT_PRIV, OcfRc.NOT_INSTALLED, None) and bool(
+        _NOT_EXECUTABLE.search(failure.reason or "")
+    )
+
+
+def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
+    first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
+    path = _path(first.agent)
+    return Finding(
+        confidence="certain",
+        title=failure_title(
+            failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
+        ),
+        cause=Phrase(
+            "The agent's file exists on {nodes}, but the interpreter in its first line does not. A file with Windows"
+            " line endings has the same effect.",
+            nodes=nodes,
+        )
+        if first.rc == OcfRc.NOT_INSTALLED
+        else Phrase(
+            "The agent's file exists on {nodes}, but cannot be executed. Its permissions are wrong, its file"
+            " system is mounted noexec, or the interpreter in its first line is missing. The resource may still"
+            " be running.",
+            nodes=nodes,
+        ),
+        remedy=(
+            Phrase(
+                "Check the file and its interpreter on {nodes}, and compare with a node where the agent works:",
+                nodes=nodes,
+            ),
+            system.AGENT_FILE.given(path=path),
+            system.AGENT_INTERPRETER.given(path=path),
+            *clean_up(incident, failures),
+        ),
+        verify=(*check(incident, first.resource), watch(incident)),
+        references=("OCF resource agent API: 4, OCF_ERR_PERM, is a hard error on that node",),
+    )
+
+
+def _path(agent: str | None) -> str:
+    """Return the path of an agent's file."""
+    kind, _, name = (agent or "").partition(":")
+    if kind == "ocf":
+        return f"/usr/lib/ocf/resource.d/{name.replace(':', '/')}"
+    return f"/etc/init.d/{name}" if kind == "lsb" else "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
+
+
+def _missing(incident: Incident, failures: list[Failure]) -> Finding:
+    first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
+    lines = [event for failure in failures for event in lines_of_agent(incident, failure)]
+    absence = next((found for event in lines if (found := _ABSENT.search(agent_message(event) or event.text))), None)
+    absent = absence["program"] if absence else reported_reason(incident, first)
+    no_agent = (first.first.status or "").lower() == "not installed"
+    agent = first.agent or Phrase("of this resource")
+    only_probe = Phrase(
+        "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
+        resource=first.resource,
+        nodes=nodes,
+    )
+    outcome = [Part(Aspect.MEANING, only_probe)] if runs_elsewhere(incident, first) else []
+    other = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
+    no_such_agent = absent is None and is_unknown_agent(first.agent)
+    programs = programs_of(first.agent)
+    is_open = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith("ocf:")
+    if no_such_agent:
+        what = Phrase("resource-agents has no agent {agent}", agent=agent)
+        cause = _misspelt(agent)
+    elif no_agent:
+        what = Phrase("the agent {agent} is not installed", agent=agent)
+        cause = Phrase("The agent {agent} is not installed on {nodes}.", agent=agent, nodes=nodes)
+    elif other:
+        what = Phrase("its agent returned 5 (not installed)")
+        cause = Phrase(
+            "The agent returned 5 (not installed) on {nodes}. Agents also return this when something else is"
+            " missing on a node.",
+            nodes=nodes,
+        )
+    elif programs and absent is None:
+        what = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
+        cause = Phrase("{agent} needs {programs}, but does not say what is missing.", agent=agent, programs=programs)
+    elif not is_open:
+        what = Phrase("something that the agent needs is not installed")
+        cause = Phrase("Something that the agent needs is not installed on {nodes}.", nodes=nodes)
+    else:
+        what = Phrase("its agent returned 5 (not installed), and does not say what is missing")
+        cause = Phrase.joined([])
+    return Finding(
+        confidence="certain" if (absent or no_agent) and not other else "likely",
+        title=failure_title(failures, absent or what),
+        cause=cause,
+        parts=(*outcome, *(what_may_be_missing(incident, first) if is_open else ())),
+        evidence=quotes(incident, tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2]),
+        remedy=(
+            *(_other_agent(incident, first) if no_such_agent else ()),
+            *(look_closer(incident, first.resource, first.node, first.time_us) if is_open or other else ()),
+            *(() if no_such_agent or is_open or other else _provide(first, nodes)),
+            *clean_up(incident, failures),
+        ),
+        verify=(*validate(incident, first.resource), watch(incident)),
+        references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
+    )
+
+
+def _names_what_is_absent(reason: str) -> bool:
+    """Say whether a reason is that something is missing; with an empty name, a setting could not be read."""
+    return _MENTIONS_ABSENCE.search(reason) is not None and "''" not in reason and '""' not in reason
+
+
+def _misspelt(agent: str) -> Phrase:
+    """Return the sentence on an agent that no release of resource-agents has."""
+    nearest = nearest_agent(agent)
+    if nearest is None:
+        return Phrase(
+            "No release of resource-agents has it. If somebody wrote it for this cluster, it is missing there."
+        )
+    return Phrase(
+        "No release of resource-agents has it. The closest name is {nearest}. If somebody wrote {agent} for this cluster, it is missing there.",
+        nearest=nearest,
+        agent=agent,
+    )
+
+
+def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
+    """Yield how to give a resource the agent that was meant."""
+    yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
+    yield system.AGENT_FILES.given(reason="heartbeat")
+    yield show_resource(incident, first.resource)
+    if (nearest := nearest_agent(first.agent or "")) is not None:
+        yield Phrase(
+            "If you meant {nearest}, remove {resource} and create it again with that agent: there is no other way to change a resource's agent.",
+            nearest=nearest,
+            resource=first.resource,
+        )
+
+
+def _provide(first: Failure, nodes: str) -> Iterator[str]:
+    """Yield how to install what the node lacks: a program, or the service of a unit."""
+    kind, _, unit = (first.agent or "").partition(":")
+    if kind == "upstart":
+        yield Phrase(
+            "If the system has systemd and no Upstart, configure {resource} with the class systemd. List the services:",
+            resource=first.resource,
+        )
+        yield system.UNITS
+    elif kind in SERVICE_CLASSES:
+        yield Phrase("{nodes} must have the service {unit}. List the services there:", nodes=nodes, unit=unit)
+        yield system.UNITS
+    else:
+        yield Phrase(
+            "Install what is missing on {nodes}, in the same version on every node that may run {resource}.",
+            nodes=nodes,
+            resource=first.resource,
+        )
+
+
+@rule("agent-misconfigured")
+def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
+    """Say that a parameter is invalid or missing.
+
+    rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
+    """
+    for failures in related_failures(incident, partial(_is_wrong, incident), whole=True):
+        yield from findings_on(incident, failures, partial(_misconfigured, incident))
+
+
+def _is_wrong(incident: Incident, failure: Failure) -> bool:
+    if failure.is_fence_device or failure.timed_out:
+        return False
+    if failure.rc not in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
+        return False
+    if not is_address(failure):
+        return True
+    attempt = attempt_of(incident, failure)
+    if attempt.missing_nic is not None:
+        return False
+    return _named(incident, failure) is not None or attempt.kind != "no-interface"
+
+
+def _named(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:
+    """Return the wrong parameter and its value, by the agent's message or the configuration."""
+    parameters = parameters_of(incident, failure.resource)
+    for event in lines_of_agent(incident, failure):
+        for pattern, name in _PARAMETERS:
+            found = pattern.search(agent_message(event)) or pattern.search(event.text)
+            if found:
+                groups = found.groupdict()
+                return name or groups.get("name") or Phrase("a parameter"), groups.get("value")
+        if (mentioned := _mentioned(agent_message(event), parameters)) is not None:
+            return mentioned
+    address = (parameters or {}).get("ip")
+    if is_address(failure) and parameters is not None:
+        if address is None:
+            return "ip", None
+        if ip_of(address) is None:
+            return "ip", address
+    return _mentioned(failure.reason or "", parameters)
+
+
+def _mentioned(text: str, parameters: Mapping[str, str] | None) -> tuple[str, str | None] | None:
+    """Return the parameter with its name or value in the agent's message."""
+    for name, value in (parameters or {}).items():
+        if (len(name) > _COMMON and re.search(rf"\b{re.escape(name)}\b", text)) or (
+            len(value) > _COMMON and value in text
+        ):
+            return name, value
+    return None
+
+
+def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
+    first = failures[0]
+    named = _named(incident, first)
+    reason = reported_reason(incident, first)
+    blind = named is None and is_address(first)
+    fault: str
+    if blind:
+        fault = Phrase("nic names an interface that does not exist, or ip, cidr_netmask or broadcast is not valid")
+    elif named is None:
+        fault = reason or Phrase("a parameter is invalid or missing")
+    elif named[1] is None:
+        fault = (
+            Phrase("its parameter {name} is not set", name=named[0])
+            if not reason or "mandatory" in reason
+            else Phrase("its parameter {name} is wrong", name=named[0])
+        )
+    else:
+        fault = Phrase("{name}={value} is not valid", name=named[0], value=named[1])
+    resource = resource_of(incident, first.resource)
+    source = resource.parameter_sources.get(named[0] if named else "", resource.source) if resource else None
+    return Finding(
+        confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
+        title=failure_title(failures, fault),
+        cause=""
+        if reason and not named
+        else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
+        evidence=quotes(incident, [source]),
+        remedy=(
+            *_correct(incident, first.resource, named[0] if named else None, reason or ""),
+            CLEAN_UP,
+            cleanup(incident, first.resource, None),
+        ),
+        verify=(CHECK_CONFIGURATION, *validate(incident, first.resource)),
+        references=("OCF resource agent API: 6, OCF_ERR_CONFIGURED, is fatal for the whole cluster",),
+    )
+
+
+def _correct(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
+    """Yield how to correct a parameter, or the meta attribute of the clone that the agent requires."""
+    attribute = next((word for word in CLONE_ATTRIBUTES if re.search(rf"\b{word}\b", reason)), None)
+    if attribute is not None:
+        value = re.search(rf"\b{attribute}\s*=\s*\"?([\w-]+)", reason)
+        yield Phrase("Set the meta attribute {name} of its clone:", name=attribute)
+        yield from set_clone_meta(incident, resource, attribute, value[1] if value else "true")
+    elif name is not None and " " not in name:
+        yield Phrase("Correct the parameter {name}:", name=name)
+        yield from set_parameter(incident, resource, name, "VALUE")
+    elif reason and (agent_of(incident, resource) or "").startswith(SERVICE_CLASSES):  # these have no parameters
+        return
+    elif reason and not _OF_PARAMETER.search(reason):  # agents also return 6 for a state that no node can start from
+        yield Phrase("This shows how {resource} is configured:", resource=resource)
+        yield show_resource(incident, resource)
+    else:
+        yield Phrase("Check its configuration, and correct the parameter that the agent rejects:")
+        yield show_resource(incident, resource)

@@ -1,0 +1,169 @@
+"""Failures that only a status shows: without the operation that failed, or long after they were over.
+
+Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.incident.cluster_config.lookups import failure_timeout_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.all_facts import of_resource
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.history.remaining_effects import starts_under_way
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.status_lines import lines_marking
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.operations.agent_log import words_in
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.incident.tolerances import DEFAULT_TIMEOUT
+from ha_report.incident.wording.phrases import listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+_LINES_OF_START = 400
+
+
+@rule("start-pending", depth=Depth.STATE)
+def start_pending(incident: Incident) -> Iterator[Finding]:
+    """Say that a start has been running for some time, and had not ended when the last status was taken."""
+    for start, length_us in starts_under_way(incident):
+        if length_us < DEFAULT_TIMEOUT:
+            continue
+        name, node = base_name(start.resource or ""), start.node or start.writer
+        words = {"resource": name, "node": node, "seconds": length_us // SECOND}
+        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
+        lines = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
+        said = [(line, words_in(line)) for line in lines]
+        yield Finding(
+            confidence=OPEN_CAUSE,
+            title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
+            cause=Phrase(
+                "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
+            ),
+            parts=tuple(
+                Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
+                for line, text in said
+            ),
+            resource=name,
+            node=node,
+            time=utc(start.time_us),
+            evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
+            remedy=(Phrase("Read the service's own log on {node}.", **words),),
+        )
+
+
+@rule("failure-still-listed", topic=Topic.OLD_RECORD)
+def failure_still_listed(incident: Incident) -> Iterator[Finding]:
+    """Say that crm_mon still lists a failure although the resource has long been running again.
+
+    The status keeps the last failure of an operation until a clean-up, or until failure-timeout has passed.
+    """
+    seen: set[tuple[str, str | None]] = set()
+    for stale in stale_failures(incident):
+        if (key := (stale.failure.resource, stale.failure.node)) not in seen:
+            seen.add(key)
+            yield _finding(incident, stale)
+
+
+def _finding(incident: Incident, stale: StaleFailure) -> Finding:
+    failure = stale.failure
+    return Finding(
+        severity="notice",
+        confidence="certain" if stale.since is not None else "likely",
+        title=Phrase(
+            "{resource} has recovered on {node}, but its failed {operation} is still listed",
+            resource=failure.resource,
+            node=failure.node,
+            operation=failure.operation,
+        ),
+        cause=Phrase.joined(_cause(stale)),
+        parts=(*fact_parts(incident, _restart(incident, stale), Aspect.IMPACT), *_impact(incident, failure)),
+        resource=failure.first.resource,
+        node=failure.node,
+        time=utc(stale.shown_us),
+        evidence=quotes(incident, [stale.shown, stale.since.source if stale.since else None]),
+        remedy=tuple(_remedy(incident, stale)),
+        verify=(Phrase("The list of failed actions must be empty:"), watch(incident)),
+        references=("Pacemaker Explained: failure-timeout",),
+    )
+
+
+def _cause(stale: StaleFailure) -> Iterator[str]:
+    if stale.failure.timed_out:
+        yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
+    if stale.since is None:
+        yield Phrase("It is shown as running on the node where it failed, so it has since been restarted.")
+    yield Phrase(
+        "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
+        " has passed. The entry does not describe the current state."
+    )
+
+
+def _restart(incident: Incident, stale: StaleFailure) -> list[Fact]:
+    runs = of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.since else []
+    return [run for run in runs if run.node == stale.failure.node][-1:]
+
+
+def _impact(incident: Incident, failure: Failure) -> Iterator[Part]:
+    for count in incident.fail_counts:
+        if (count.resource, count.node) == (failure.resource, failure.node) and count.threshold:
+            words = {"value": count.value, "threshold": count.threshold}
+            yield Part(
+                Aspect.MEANING,
+                Phrase("Its fail count of {value} still counts towards migration-threshold {threshold}.", **words),
+            )
+            return
+
+
+def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+    failure = stale.failure
+    yield CLEAN_UP
+    yield cleanup(incident, failure.resource, failure.node)
+    if failure_timeout_of(incident, failure.resource) is None:
+        yield Phrase("Let failures expire automatically:")
+        yield from forget_failures(incident, failure.resource)
+
+
+@rule("shown-failed", depth=Depth.STATE)
+def shown_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
+
+    The list of failed actions at the end of a status has both.  People often leave it out when they copy.  What ran on
+    a remote node fails with the connection to it.
+    """
+    known = {failure.resource for failure in failures(incident)}
+    marked = [state for state in incident.resources if state.failed and not known & {base_name(state.id), state.node}]
+    unknown = Phrase(
+        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed actions,"
+        " which is not part of the input."
+    )
+    for name in dict.fromkeys(base_name(state.id) for state in marked):
+        nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
+        holds = [fact for fact in of_resource(incident, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"]
+        blocked = [fact.node for fact in holds if fact.node]
+        where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
+        yield Finding(
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
+            )
+            if blocked
+            else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
+            parts=(Part(Aspect.OPEN, unknown),),
+            claim=Claim(facts=tuple(fact.id for fact in holds)),
+            resource=name,
+            node=nodes[0] if nodes else None,
+            evidence=lines_marking(incident, name, "FAILED", 'failed="true"'),
+            remedy=(
+                Phrase("Get the full status, and read the failed actions at its end:"),
+                watch(incident),
+                *look_closer(incident, name, nodes[0] if nodes else None, None),
+                *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),
+            ),
+        )

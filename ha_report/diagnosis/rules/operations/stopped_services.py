@@ -1,0 +1,270 @@
+"""Services and addresses that a recurring monitor found stopped although the cluster had not stopped them.
+
+Sources: OCF resource agent API (7, not running); messages of the kernel's OOM killer, systemd and NetworkManager.
+"""
+
+import re
+from bisect import bisect_left
+from collections.abc import Iterator
+from functools import partial
+
+from ha_report.diagnosis.advice import journal, look_closer, networking
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
+from ha_report.diagnosis.findings.from_explanation import quotation
+from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
+from ha_report.diagnosis.investigation.deciding_line import leads_of
+from ha_report.diagnosis.investigation.service_endings import request_to_end
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import COMMAND, Change
+from ha_report.incident.cluster_config.ip_addresses import is_address, is_gone, other_stopped, sharing
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.model.core import Event, Evidence, OcfRc
+from ha_report.incident.nodes.node_network import canonical_form
+from ha_report.incident.operations.failure_wording import reported_reason, where
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.run_events import results_before
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.troubles import from_failures
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import listed
+from ha_report.translation import Phrase
+
+_KILLED = when_used(
+    r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"
+    r"|core dumped|Failed with result"
+)
+_OUT_OF_MEMORY = when_used(r"Out of memory|oom-kill")
+_NETWORK = when_used(
+    r"NetworkManager.*(?:deactivat|disconnect|removed|reapply|unmanaged)|dhclient|avahi-daemon.*Withdrawing address"
+    r"|kernel: .*(?:link is (?:not ready|down)|Link is Down)|(?:network|networking)\.service|ifdown|ntpd.*Deleting interface"
+    r"|systemd-networkd.*(?:Lost carrier|Removing)"
+)
+
+_ENDS = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
+_OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
+_REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
+
+
+@rule("address-removed-outside")
+def address_removed(incident: Incident) -> Iterator[Finding]:
+    """Say that an administrator or a program outside the cluster removed an address.
+
+    The recurring monitor returns 7 (not running), and the cluster had not stopped the resource before.
+    """
+    for failures in related_failures(incident, lambda failure: is_gone(failure) and _is_address(incident, failure)):
+        if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
+            yield finding_from(incident, failures, _address(incident, failures))
+
+
+@rule("service-died")
+def service_died(incident: Incident) -> Iterator[Finding]:
+    """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
+    for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):
+        first = failures[0]
+        if not (first.is_remote_connection or first.is_fence_device or _was_stopped(incident, first)):
+            yield from findings_on(incident, failures, partial(_service, incident))
+
+
+def _is_address(incident: Incident, failure: Failure) -> bool:
+    """Say whether a resource is an address; its name proves nothing if its agent speaks of a process, or of an error."""
+    if not is_address(failure):
+        return False
+    reason = reported_reason(incident, failure) or ""
+    has_other_reason = failure.agent_type is None and clarity(reason) >= Clarity.TROUBLE and "findif" not in reason
+    return not (_OF_PROCESS.search(reason) or has_other_reason)
+
+
+def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
+    """Yield that an enqueue replication server of SAP may have ended as it should: with ENSA1 it does so after each failover.
+
+    Source: heartbeat/SAPInstance of resource-agents, and SAP's standalone enqueue server 1; instances are named ERS and a number.
+    """
+    if _REPLICATION_SERVER.search(failure.resource):
+        yield Phrase(
+            "With SAP's old enqueue server (ENSA1) this is normal after a failover: the replication server exits once"
+            " the ASCS has moved to its node and taken over the locks. Then a clean-up is all that is needed."
+        )
+
+
+def _was_stopped(incident: Incident, failure: Failure) -> bool:
+    """Say whether the cluster's last action on the resource there was a successful stop."""
+    operations = ("start", "stop", "promote", "migrate_from")
+    last = next((event for event in results_before(incident, failure) if event.operation in operations), None)
+    return last is not None and last.operation == "stop" and last.rc == OcfRc.OK
+
+
+def _last_good(incident: Incident, failure: Failure) -> Event | None:
+    """Return the last line before the failure that shows it running."""
+    ran = ("start", "monitor", "promote")
+    return next(
+        (event for event in results_before(incident, failure) if event.rc == OcfRc.OK and event.operation in ran), None
+    )
+
+
+def _address(incident: Incident, failures: list[Failure]) -> Finding:
+    first = failures[0]
+    address = (parameters_of(incident, first.resource) or {}).get("ip")
+    last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
+    shared = any(resource.id == first.resource for several in sharing(incident).values() for resource in several)
+    node = listed(failure.node or Phrase("its node") for failure in failures)
+    removed = Phrase(
+        "The cluster had started it and did not stop it. An administrator or another program on {node} removed it.",
+        node=node,
+    )
+    doubts = [*_other_reasons(incident, first, address, node)]
+    said = [Phrase("At that time the log says: {line}.", line=words_of(line)) for line in lines[:1]]
+    return Finding(
+        confidence="certain" if last is not None and not (doubts or shared) else "likely",
+        title=Phrase(
+            "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
+            resource=first.resource,
+            where=where(failures),
+            address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
+        ),
+        cause=Phrase.joined([removed, *doubts, *said]),
+        evidence=(*quotes(incident, [last, other_stopped(incident, first)]), *lines),
+        remedy=(
+            Phrase(
+                "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
+                " or a restart of the network. If another address of the interface was removed first, make the kernel"
+                " keep secondary addresses:",
+                node=node,
+            ),
+            networking.KEEP_SECONDARIES,
+            *clean_up(incident, failures),
+        ),
+        verify=(
+            Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
+            networking.ADDRESS_HELD.given(ip=address or "ADDRESS"),
+        ),
+        references=("IPaddr2: monitor answers 7 when the address is on no interface",),
+    )
+
+
+def _other_reasons(incident: Incident, failure: Failure, address: str | None, node: str) -> Iterator[str]:
+    """Yield why a monitor may have missed an address that nobody removed."""
+    if canonical := canonical_form(address):
+        yield Phrase(
+            "Or the address is still there, but the agent does not find it: resource-agents before 4.4.0 search"
+            " for {address} as configured, while the kernel shows {canonical}.",
+            address=address,
+            canonical=canonical,
+        )
+    if failure.agent_type == "IPv6addr" or (failure.agent_type is None and "v6" in failure.resource.lower()):
+        yield Phrase(  # monitor_addr6() in heartbeat/IPv6addr.c
+            "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
+        )
+    attempt = attempt_of(incident, failure)
+    if attempt.kind == "no-interface" and attempt.nic:
+        yield Phrase("{node} no longer has the interface {nic}.", node=node, nic=attempt.nic)
+    if stopped := other_stopped(incident, failure):
+        yield Phrase(
+            "Just before, the cluster stopped {other} there. This address may have been removed together with that one.",
+            other=stopped.resource,
+        )
+
+
+def _service(incident: Incident, failures: list[Failure]) -> Finding:
+    first = failures[0]
+    trouble = from_failures.of_failure(incident, first)
+    last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
+    of_service = [
+        line for line in near if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
+    ]
+    lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
+    request = request_to_end(incident, trouble)
+    command = _command_to_end(incident, trouble)
+    how = _how(lines) or (_TOLD if request or command else None)
+    is_open = how == _CRASHED or (how in (_STOPPED, _TOLD) and not command)  # why it crashed, or who stopped it
+    return Finding(
+        confidence="likely" if how is None or not of_service else OPEN_CAUSE if is_open else "certain",
+        title=Phrase(
+            "{resource} failed its monitor{where}: it was no longer running",
+            resource=first.resource,
+            where=where(failures),
+        )
+        + (Phrase(", {how}", how=how) if how else ""),
+        cause=Phrase.joined(
+            [
+                Phrase("The cluster had started it and did not stop it."),
+                Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
+                if lines
+                else ""
+                if request or command or leads_of(incident, trouble)
+                else Phrase("The service's own log should show why it stopped."),
+                *(_ended_by_itself(first) if not lines else ()),
+            ]
+        ),
+        parts=(quotation(incident, trouble, request),) if request else (),
+        evidence=(*quotes(incident, [last]), *lines),
+        remedy=(
+            *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
+            *steps_for_data(incident, first),
+            *clean_up(incident, failures),
+        ),
+        references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
+    )
+
+
+def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
+    """Return the command by which somebody ended the service, shortly before a monitor found it gone."""
+    if (period := trouble.period) is None:
+        return None
+    changes = changes_of(incident)
+    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in period)
+    for change in changes[first:last]:
+        command = change.command or ""
+        is_by_hand = change.kind == COMMAND and change.node == trouble.node and not command.startswith(("crm", "pcs"))
+        if is_by_hand and _ENDS.search(command) and not trouble.speakers.isdisjoint(re.findall(r"[a-z]{3,}", command)):
+            return change
+    return None
+
+
+def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    if has_log(incident, first.node, first.time_us, *SYSTEM_LOGS):
+        yield from look_closer(incident, first.resource, first.node, first.time_us)
+        return
+    yield Phrase(
+        "Read the service's own log on {node}, and the kernel log:",
+        node=listed(failure.node or Phrase("its node") for failure in failures),
+    )
+    yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
+
+
+def _by_hand(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    yield Phrase(
+        "Stop and start {resource} only through the cluster, or put it into maintenance first.",
+        resource=failures[0].resource,
+    )
+
+
+def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    yield Phrase(
+        "Find out who stopped it on {node}: an administrator, a package upgrade or a configuration tool:",
+        node=first.node or Phrase("its node"),
+    )
+    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
+
+
+_STOPPED = Phrase("stopped by systemd")
+_TOLD = Phrase("stopped from outside the cluster")
+_CRASHED = Phrase("it crashed")
+
+
+def _how(lines: list[Evidence]) -> str | None:
+    text = " ".join(line.text for line in lines)
+    if _OUT_OF_MEMORY.search(text):
+        return Phrase("killed by the kernel because memory ran out")
+    if "segfault" in text or "core dumped" in text:
+        return _CRASHED
+    return _STOPPED if "systemd[1]: Stopp" in text else None

@@ -1,0 +1,56 @@
+"""Adds to the answers of `why` what made a resource fail, where a failure keeps it from a node."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from ha_report.diagnosis.claims.subjects import failures_of_each
+from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.why.remedies import is_after_failure
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.placement.reasons.reason import PlacementAnswer, Reason
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+
+def with_failure_causes(
+    incident: Incident, answers: Iterable[PlacementAnswer], until_us: int | None
+) -> list[PlacementAnswer]:
+    """Return the answers with the cause of the last failure up to `until_us` below each reason that is a failure."""
+
+    def explained(reason: Reason) -> Reason:
+        if reason.because:
+            return reason._replace(because=tuple(map(explained, reason.because)))
+        cause = _cause(incident, reason, until_us) if is_after_failure(reason) else None
+        return reason._replace(because=(Reason("failure", cause),)) if cause else reason
+
+    return [answer._replace(reasons=tuple(map(explained, answer.reasons))) for answer in answers]
+
+
+def _cause(incident: Incident, reason: Reason, until_us: int | None) -> str | None:
+    """Return the title of the finding on the failure behind a reason, or else what the agent reported."""
+    matching = [
+        (failure.time_us or 0, number)
+        for number, failure in enumerate(failures(incident))
+        if base_name(failure.resource) == base_name(reason.resource or "")
+        and reason.node in (None, failure.node)
+        and (until_us is None or (failure.time_us or 0) < until_us + SECOND)  # scheduler inputs have whole seconds
+    ]
+    if not matching:
+        return None
+    _, number = max(matching)
+    if number in _titles(incident):
+        return _titles(incident)[number]
+    reported = reported_reason(incident, failures(incident)[number])
+    return Phrase("The agent reported: {reason}", reason=reported) if reported else None
+
+
+@per_incident
+def _titles(incident: Incident) -> dict[int, str]:
+    """Return for the number of each failure the title of the first finding that explains it."""
+    findings = findings_of(incident)
+    explained = list(zip(findings, failures_of_each(incident, findings), strict=True))
+    return {number: finding.title for finding, numbers in reversed(explained) for number in numbers}

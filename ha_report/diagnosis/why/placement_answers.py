@@ -1,0 +1,108 @@
+"""Answers for each resource and node whether it runs there, and why: what `ha-report why` says, as rows for the reports."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
+from ha_report.diagnosis.reason_chain.origins import followed
+from ha_report.diagnosis.why.remedies import remedies
+from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.results.placement_answers import (
+    AnswerReason,
+    CibStatement,
+    ClusterAnswers,
+    NodeAnswer,
+    ResourceAnswers,
+)
+from ha_report.placement.cib_at_time import latest, up_to_date
+from ha_report.placement.model import Resource
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+# Pairs of resource and node that are explained: a hundred of them take ten milliseconds on the page.
+FEW_ANSWERS = 300  # up to this, all; beyond it, only resources that are held back
+MOST_ANSWERS = 800
+
+
+def answers_of(incident: Incident) -> ClusterAnswers | None:
+    """Return the answers for the newest CIB; None if no file has one with the state of the nodes."""
+    state = latest(incident)
+    if state is None:
+        return None
+    from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+    moment, explainer = state.situation.moment, state.explainer()
+    instances, nodes = instances_by_name(moment), len(moment.nodes)
+    held_back = [name for name, found in instances.items() if is_held_back(moment, found)]
+    fits = len(instances) * nodes <= FEW_ANSWERS
+    chosen = list(instances) if fits else held_back[: max(MOST_ANSWERS // nodes, 1)]
+    rows = [
+        ResourceAnswers(
+            name,
+            _parent(instances[name][0]),
+            name in held_back,
+            tuple(
+                _node_answer(incident, state.file, answer)
+                for answer in present_answers(incident, explainer.answers(name))
+            ),
+        )
+        for name in chosen
+    ]
+    return ClusterAnswers(utc(state.time_us), tuple(row for row in rows if row.nodes), len(instances) - len(chosen))
+
+
+def present_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+    """Return the answers for the newest CIB; where a resource may run, with what the node's facts show to be in its way."""
+    present = (
+        answer._replace(reasons=tuple(followed(incident, reason) for reason in answer.reasons))
+        for answer in up_to_date(incident, answers)
+    )
+    return [
+        answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
+        if answer.verdict == NodeVerdict.MAY_RUN
+        else answer
+        for answer in present
+    ]
+
+
+def _start_reasons(incident: Incident, answer: PlacementAnswer) -> Iterator[Reason]:
+    for name in primitives_in(incident, answer.resource):
+        for fault in start_obstacles(incident, name, answer.node):
+            text = (
+                Phrase("{fact} The start of {resource} there would fail", fact=fault.parts[0].sentence, resource=name)
+                if fault.rc
+                else Phrase(
+                    "{fact} The start of {resource} there may fail", fact=fault.parts[0].sentence, resource=name
+                )
+            )
+            file, line = next(((proof.file, proof.line) for proof in fault.parts[0].proof), (None, None))
+            yield Reason("start-fault", text, line, resource=name, node=answer.node, name=fault.thing, file=file)
+
+
+def _parent(resource: Resource) -> str | None:
+    parent = resource.parent
+    return parent.element.attrib.get("id", parent.id) if parent is not None else None
+
+
+def _node_answer(incident: Incident, file: str, answer: PlacementAnswer) -> NodeAnswer:
+    reasons = tuple(_reason(incident, file, reason) for reason in answer.reasons)
+    return NodeAnswer(answer.node, answer.verdict.value, answer.role, answer.stays, reasons)
+
+
+def _reason(incident: Incident, file: str, reason: Reason) -> AnswerReason:
+    causes = tuple(CibStatement(cause.text + ".", _source(file, cause)) for cause in _causes(reason))
+    return AnswerReason(
+        reason.kind, reason.text + ".", _source(file, reason), causes, tuple(remedies(incident, reason))
+    )
+
+
+def _causes(reason: Reason) -> Iterator[Reason]:
+    while reason.because:
+        reason = reason.because[0]
+        yield reason
+
+
+def _source(file: str, reason: Reason) -> Source | None:
+    return Source(reason.file or file, reason.line) if reason.line else None

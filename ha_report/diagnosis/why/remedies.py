@@ -1,0 +1,226 @@
+"""The commands that change what keeps a resource from a node."""
+
+from collections.abc import Callable, Iterable
+
+from ha_report.diagnosis.advice import (
+    CLEAN_UP,
+    QUORUM,
+    add_fence_devices,
+    cleanup,
+    clear_bans,
+    confirm_off,
+    constraints_of,
+    delete_attribute,
+    fencing_history,
+    for_this_cluster,
+    grant_ticket,
+    look_again,
+    manage,
+    node_command,
+    set_meta,
+    set_property,
+    show_configuration,
+    show_utilization,
+    start,
+    start_cluster,
+    watch_attributes,
+)
+from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
+from ha_report.incident.cluster_config.constraint_graph import BY_DRBD, LEFT_BY_MOVES
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.reasons.reason import Reason, links_of
+from ha_report.translation import Phrase
+
+_Remedy = Callable[["Incident", "Reason"], Iterable[str]]
+
+
+def remedies(incident: Incident, reason: Reason) -> tuple[str, ...]:
+    """Return sentences and commands that remove a reason; of one that lies in another resource, those for its cause."""
+    for link in links_of(reason):
+        if link.steps:
+            return for_this_cluster(incident, link.steps)
+    reason = next((cause for cause in reason.because if cause.kind == "node-attribute"), reason)
+    remedy = _REMEDIES.get(reason.kind)
+    if remedy is not None:
+        return for_this_cluster(incident, remedy(incident, reason))
+    return remedies(incident, reason.because[0]) if reason.because else ()
+
+
+def is_after_failure(reason: Reason) -> bool:
+    """Say whether a reason is the cluster's reaction to a failure."""
+    return _REMEDIES.get(reason.kind) is _after_failure or reason.kind == "node-standby-after-failure"
+
+
+def _resource(reason: Reason) -> str:
+    return reason.resource or "RESOURCE"
+
+
+def _node(reason: Reason) -> str:
+    return reason.node or "NODE"
+
+
+def _after_failure(incident: Incident, reason: Reason) -> Iterable[str]:
+    return CLEAN_UP, cleanup(incident, _resource(reason), reason.node)
+
+
+def _left_by_move(incident: Incident, reason: Reason) -> Iterable[str]:
+    return Phrase("When the node may run it again, remove the constraint:"), clear_bans(incident, _resource(reason))
+
+
+def _constraint(incident: Incident, reason: Reason) -> Iterable[str]:
+    return (
+        Phrase(
+            "Change the constraint unless it is intended. List all constraints of {resource}:",
+            resource=_resource(reason),
+        ),
+        constraints_of(incident, _resource(reason)),
+    )
+
+
+def _without_quorum(incident: Incident, _reason: Reason) -> Iterable[str]:
+    facts = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+    if any(stack.wait_for_all and stack.quorate is False for stack in facts):
+        missing = [node.name for node in incident.nodes if "online" not in (node.state or "").lower()]
+        yield Phrase(
+            "At startup, corosync waits until it has seen all nodes once (wait_for_all). Start the cluster on {nodes}:",
+            nodes=listed(missing) if missing else Phrase("the other nodes"),
+        )
+        yield start_cluster(incident)
+    else:
+        yield Phrase(
+            "Bring the other nodes back, or repair the network to them. This must then show that the cluster has quorum:"
+        )
+        yield QUORUM
+
+
+def _lost_for_good(incident: Incident, reason: Reason) -> Iterable[str]:
+    if incident.cluster.quorum is False:
+        return _without_quorum(incident, reason)
+    return confirm_off(incident, _node(reason))
+
+
+def _start_node(incident: Incident, reason: Reason) -> Iterable[str]:
+    return Phrase("Start the cluster on {node}:", node=_node(reason)), start_cluster(incident).on(reason.node)
+
+
+def _end_standby(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase("Take {node} out of standby when it is ready:", node=_node(reason))
+    yield from node_command(incident, "unstandby", _node(reason))
+
+
+def _health(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase("Fix the problem that the attribute reports, and its agent will update it. Or delete the attribute:")
+    yield delete_attribute(incident, _node(reason), reason.name or "#health")
+
+
+def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase(
+        "Move other resources away, lower the requirements of {resource}, or raise a node's {name} if it"
+        " has more. Check the current utilization:",
+        resource=_resource(reason),
+        name=reason.name or "",
+    )
+    yield show_utilization(incident)
+
+
+def _more_instances(incident: Incident, reason: Reason) -> Iterable[str]:
+    if reason.name == "clone-max" and (nodes := cluster_nodes(incident)):
+        yield Phrase("If {clone} should run on every node, allow that many instances:", clone=_resource(reason))
+        yield from set_meta(incident, _resource(reason), "clone-max", str(len(nodes)))
+
+
+def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
+    yield Phrase(
+        "Add a location constraint for each node that may run it. Or allow all resources on all nodes, if that is what"
+        " you want. Resources may then move:"
+    )
+    yield from set_property(incident, "symmetric-cluster", "true")
+
+
+def _locked(incident: Incident, reason: Reason) -> Iterable[str]:
+    """Yield how to end a shutdown lock (Pacemaker Explained, "shutdown-lock")."""
+    yield Phrase(
+        "If {node} will not be back soon, release the lock. The cluster then uses another node:", node=_node(reason)
+    )
+    yield look_again(incident, _resource(reason), reason.node)
+
+
+def _allow_promotion(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase("Find out why this was set. If the data is current, let the cluster promote an instance:")
+    yield from set_meta(incident, _resource(reason), "target-role", "Started")
+
+
+def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
+    """Yield what to do about a ban of the promoted role; crm-fence-peer.sh of drbd-utils sets one to protect data."""
+    if (reason.element or "").startswith(BY_DRBD):
+        yield Phrase(
+            "Do not remove this constraint: the data on {node} may be outdated. Reconnect DRBD, which removes the"
+            " constraint when the data is in sync.",
+            node=_node(reason),
+        )
+    elif (reason.element or "").startswith(LEFT_BY_MOVES):
+        yield from _left_by_move(incident, reason)
+    else:
+        yield from _constraint(incident, reason)
+
+
+def _node_attribute(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase(
+        "Give {name} the value that the rule expects, on a node that is ready. Check the values:", name=reason.name
+    )
+    yield watch_attributes(incident)
+
+
+def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
+    yield Phrase("Remove or reverse the wrong order constraint. List them all:")
+    yield from show_configuration(incident)
+
+
+def _start_fault(incident: Incident, reason: Reason) -> Iterable[str]:
+    faults = start_obstacles(incident, _resource(reason), _node(reason))
+    return next((fault.fix for fault in faults if fault.thing == reason.name), ())
+
+
+_REMEDIES: dict[str, _Remedy] = {
+    "start-fault": _start_fault,
+    "node-offline": _start_node,
+    "node-standby": _end_standby,
+    "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),
+    "node-lost": lambda incident, _reason: (Phrase("Check the result of its fencing:"), fencing_history(incident)),
+    "node-lost-for-good": _lost_for_good,
+    "waits-for-fencing": _lost_for_good,
+    "disabled": lambda incident, reason: start(incident, _resource(reason)),
+    "stop-all": lambda incident, _reason: set_property(incident, "stop-all-resources", "false"),
+    "maintenance-mode": lambda incident, _reason: set_property(incident, "maintenance-mode", "false"),
+    "no-fence-device": lambda incident, _reason: add_fence_devices(incident),
+    "resource-maintenance": lambda incident, reason: set_meta(incident, _resource(reason), "maintenance", "false"),
+    "unmanaged": lambda incident, reason: manage(incident, _resource(reason)),
+    "ticket": lambda incident, reason: grant_ticket(incident, reason.name or ""),
+    "no-quorum": _without_quorum,
+    "left-by-move": _left_by_move,
+    "node-attribute": _node_attribute,
+    "location": _constraint,
+    "discovery": _constraint,
+    "anti-colocation": _constraint,
+    "not-to-be-promoted": _allow_promotion,
+    "promotion-ban": _promotion_ban,
+    "clone-max": _more_instances,
+    "opt-in": _opt_in,
+    "shutdown-lock": _locked,
+    "order-loop": _order_loop,
+    "health": _health,
+    "capacity": _capacity,
+    "fail-count": _after_failure,
+    "stop-failed": _after_failure,
+    "hard-error": _after_failure,
+    "fatal-error": _after_failure,
+    "probe-failed": _after_failure,
+    "banned-after-failure": _after_failure,
+    "stopped-after-failure": _after_failure,
+    "blocked-after-failure": _after_failure,
+    "multiply-active": _after_failure,
+    "left-multiply-active": _after_failure,
+}

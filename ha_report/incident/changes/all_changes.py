@@ -1,0 +1,122 @@
+"""The one list of changes.  An action that several files show is in it once."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from ha_report.incident.changes.machines import node_changes
+from ha_report.incident.changes.model import (
+    BOOT,
+    COMMAND,
+    CONSTRAINT,
+    FILE,
+    KERNEL,
+    OF_CONFIGURATION,
+    PACKAGE,
+    RULE,
+    TICKET,
+    Change,
+)
+from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
+from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.history.later_recovery import end_of_set_up
+from ha_report.incident.history.mode_switches import configuration_changes
+from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
+from ha_report.times import SECOND
+
+_CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
+_PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
+_BOOT_TOOLS = frozenset({"reboot", "shutdown"})
+# From a command to its effect: any, one that the command names, and that of an editor, an upgrade or a reboot.
+_MOST_ASKED = 20  # commands before a change
+
+
+@per_incident
+def changes_of(incident: Incident) -> tuple[Change, ...]:
+    """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
+    configured, first_resources_us = configuration_changes(incident)
+    edited = {change.subject: change.time_us for change in configured if change.kind == CONSTRAINT}
+    dates = [change for change in passed_dates(incident) if change.time_us > edited.get(change.subject, 0)]
+    changes = [*configured, *ticket_changes(incident), *dates, *node_changes(incident)]
+    if not changes:
+        return ()
+    begin_us, set_up_us = _begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
+    told = (
+        change
+        for change in changes
+        if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
+    )
+    return tuple(_with_commands(sorted(told, key=lambda change: change.time_us)))
+
+
+def _begin_us(incident: Incident) -> int:
+    """Return since when the files know of the cluster: every file was changed at some time before."""
+    times = (incident.window_us[0], *(stay.begin_us for stay in placement(incident)[:1]))
+    return min((time_us for time_us in times if time_us is not None), default=1 << 62)
+
+
+def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int:
+    """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
+    if first_resources_us is None:
+        return end_of_set_up(incident) or 0
+    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None)
+    if first is None:
+        return first_resources_us
+    return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
+
+
+def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
+    """Yield the changes with the command that made each, and the other commands by themselves."""
+    commands: dict[str | None, list[Change]] = defaultdict(list)
+    made: list[Change] = []
+    used: set[Change] = set()
+    # Some logs have no fractions of a second, so that an effect can seem older than its command.
+    for change in sorted(changes, key=lambda change: change.time_us - (SECOND if change.kind == COMMAND else 0)):
+        if change.kind == COMMAND:
+            commands[change.node].append(change)
+            made.append(change)
+            continue
+        recent = islice(reversed(commands[change.node]), _MOST_ASKED)
+        causes = [command for command in recent if _made(command, change)]
+        command = next(
+            (command for command in causes if command.time_us <= change.time_us), causes[-1] if causes else None
+        )
+        if command is None:
+            made.append(change)
+        else:
+            used.add(command)
+            sources = (*change.sources, *command.sources)
+            since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+            made.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
+    return (change for change in sorted(made, key=lambda change: change.time_us) if change not in used)
+
+
+def _made(command: Change, change: Change) -> bool:
+    """Say whether a command, which ran on the same node before a change, is one that makes such a change."""
+    delay_us, words = change.time_us - command.time_us, (command.command or "").split()
+    if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
+        return False
+    if change.kind in OF_CONFIGURATION or change.kind == TICKET:
+        is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
+        return command.subject in _CIB_TOOLS and delay_us <= (
+            NAMED_COMMAND_CHANGES_CIB if is_named else COMMAND_CHANGES_CIB
+        )
+    if change.kind == PACKAGE:
+        return _installs(command.subject, words, change)
+    if change.kind in (BOOT, KERNEL):
+        return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
+    return change.subject in words
+
+
+def _installs(program: str, words: Sequence[str], change: Change) -> bool:
+    """Say whether a command changes packages, and this one: it names it, or it is about the whole system."""
+    is_upgrade = any(word.endswith("upgrade") or word in ("up", "dup", "patch", "autoremove") for word in words)
+    is_upgrade |= "update" in words and not program.startswith("apt")
+    return program in _PACKAGE_TOOLS and (is_upgrade or any(change.subject in word for word in words))
+
+
+def _names_setting(words: Sequence[str], change: Change) -> bool:
+    name = (change.name or "").rpartition(" ")[2]
+    return any(word.partition("=")[0] == name for word in words)

@@ -1,0 +1,213 @@
+"""A change to the cluster or to a node, and the sentence that tells it."""
+
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import TRUE
+from ha_report.incident.model.core import Source
+from ha_report.incident.wording.phrases import listed
+from ha_report.translation import Phrase
+
+SETTING, RESOURCE, CONSTRAINT, OBJECT = "setting", "resource", "constraint", "object"  # object: a node, a tag, an alert
+TICKET, RULE, PACKAGE, FILE, COMMAND, BOOT, KERNEL = "ticket", "rule", "package", "file", "command", "boot", "kernel"
+OF_CONFIGURATION = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
+OF_NODE = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
+ADDED, CHANGED, DELETED = "added", "changed", "deleted"
+
+_MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
+_LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
+_BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+_TIMEOUT = when_used(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
+_MOVE = when_used(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
+
+SENTENCES = {
+    (TICKET, "granted"): "The ticket {subject} was granted",
+    (TICKET, "revoked"): "The ticket {subject} was revoked",
+    (TICKET, "standby"): "The ticket {subject} was put in standby",
+    (TICKET, "activated"): "The ticket {subject} was taken out of standby",
+    (RULE, "ended"): "The rule of the constraint {subject} reached its end date ({after})",
+    (RULE, "began"): "The rule of the constraint {subject} reached its start date ({after})",
+    (PACKAGE, "installed"): "The package {subject} was installed",
+    (PACKAGE, "removed"): "The package {subject} was removed",
+    (PACKAGE, "upgraded"): "The package {subject} was upgraded from {before|?} to {after|?}",
+    (PACKAGE, "downgraded"): "The package {subject} was downgraded from {before|?} to {after|?}",
+    (FILE, "modified"): "{subject} was modified",
+    (FILE, CHANGED): "{subject} was replaced, or its owner or mode was set (now {after})",
+    (COMMAND, "ran"): "{user} ran sudo {command}",
+    (BOOT, "booted"): "{subject} booted",
+    (KERNEL, CHANGED): "{subject} booted the kernel {after} (before: {before})",
+}
+SENTENCES_WITH_USER = {
+    (TICKET, "granted"): "{user} granted the ticket {subject}",
+    (TICKET, "revoked"): "{user} revoked the ticket {subject}",
+    (PACKAGE, "installed"): "{user} installed the package {subject}",
+    (PACKAGE, "removed"): "{user} removed the package {subject}",
+    (PACKAGE, "upgraded"): "{user} upgraded the package {subject} from {before|?} to {after|?}",
+    (PACKAGE, "downgraded"): "{user} downgraded the package {subject} from {before|?} to {after|?}",
+    (FILE, "modified"): "{user} edited {subject}",
+    (FILE, CHANGED): "{user} replaced {subject} or set its owner or mode (now {after})",
+    (BOOT, "booted"): "{subject} came up from the reboot by {user}",
+    (KERNEL, CHANGED): "{user} rebooted {subject} into the kernel {after} (before: {before})",
+}
+OTHERWISE = "{subject} was changed"
+
+
+class Change(NamedTuple):
+    """Something that was changed.  It is a fact, and says nothing about causes."""
+
+    time_us: int
+    kind: str  # one of the names above
+    effect: str  # ADDED, CHANGED or DELETED for the configuration; else as in SENTENCES
+    subject: str  # a resource, constraint, node, ticket, package, path or program; "": the cluster
+    name: str | None = None  # of a setting as in the crm shell, "params ip"; of an object its keyword, "location"
+    before: str | None = None  # None: there was none, or it is not known
+    after: str | None = None  # of an object its statement in the crm shell's syntax
+    node: str | None = None  # on which it was done
+    user: str | None = None
+    command: str | None = None  # that sudo ran, else the program that wrote the CIB
+    # If `time_us` is not exact: it happened between the two.  Of a reboot, when it was asked for.
+    since_us: int | None = None
+    resources: tuple[str, ...] = ()  # that it names
+    sources: tuple[Source, ...] = ()
+
+    @property
+    def what(self) -> Phrase:
+        """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
+        if self.kind == SETTING:
+            return _switch(self) or _timeout(self) or _setting(self)
+        if self.kind in OF_CONFIGURATION:
+            return _placement(self) or _object(self)
+        if (self.kind, self.effect) == (FILE, CHANGED) and (known := _owner_or_mode(self)):
+            return known
+        words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
+        key = self.kind, self.effect
+        template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, OTHERWISE)
+        return Phrase(template, subject=self.subject, **{name: word for name, word in words.items() if word})
+
+    @property
+    def sentence(self) -> Phrase:
+        """Who changed what and where, without a full stop."""
+        return attributed(self, None if self.kind in (BOOT, KERNEL) else self.node)
+
+
+def attributed(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
+    """Return who changed what, with the nodes that it changed and the time."""
+    what = change.what
+    if change.kind in OF_NODE and nodes:
+        what = Phrase("{change} on {node}", change=what, node=nodes)
+    return Phrase("{change} {when}", change=what, when=when) if when else what
+
+
+def _owner_or_mode(change: Change) -> Phrase | None:
+    """Return what was done to a file, if the command shows it."""
+    program = (change.command or "").partition(" ")[0].rpartition("/")[2]
+    words = {"user": change.user, "subject": change.subject, "after": change.after}
+    if program == "chown":
+        return Phrase("{user|Someone} changed the owner of {subject} (now {after})", **words)
+    if program == "chmod":
+        return Phrase("{user|Someone} changed the mode of {subject} (now {after})", **words)
+    return None
+
+
+def _switch(change: Change) -> Phrase | None:
+    """Return a setting as the request that it stands for, if it is one."""
+    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    value = (change.after or "").lower()
+    if change.name == "attributes standby":
+        if value in TRUE:
+            return Phrase("{user|Someone} put {subject} in standby", **words)
+        return Phrase("{user|Someone} took {subject} out of standby", **words)
+    if change.name in ("attributes maintenance", "meta maintenance", "property maintenance-mode"):
+        if value in TRUE:
+            return Phrase("{user|Someone} put {subject} in maintenance mode", **words)
+        return Phrase("{user|Someone} took {subject} out of maintenance mode", **words)
+    if change.name == "meta target-role" and value == "stopped":
+        return Phrase("{user|Someone} stopped {subject}", **words)
+    if change.name == "meta target-role" and (
+        value == "started" or ((change.before or "").lower() == "stopped" and not value)
+    ):
+        return Phrase("{user|Someone} told the cluster to start {subject}", **words)
+    return None
+
+
+def _timeout(change: Change) -> Phrase | None:
+    """Return the change of an operation of which only the timeout differs."""
+    keyword, _, operation = (change.name or "").partition(" ")
+    before, after = (_TIMEOUT.fullmatch(value or "") for value in (change.before, change.after))
+    if keyword != "op" or not before or not after or before.group("head", "tail") != after.group("head", "tail"):
+        return None
+    words = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
+    words |= {"before": before["seconds"], "after": after["seconds"]}
+    if int(after["seconds"]) < int(before["seconds"]):
+        return Phrase("{user|Someone} cut {subject}'s {operation} timeout from {before} s to {after} s", **words)
+    return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **words)
+
+
+def _setting(change: Change) -> Phrase:
+    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    before, after = (_pair(change.name or "", value) for value in (change.before, change.after))
+    if change.effect == DELETED:
+        return Phrase("{user|Someone} removed {setting} from {subject}", setting=before, **words)
+    if change.before is None:
+        return Phrase("{user|Someone} set {setting} for {subject}", setting=after, **words)
+    before = _short(change.before) if (change.name or "").startswith("op ") else before
+    return Phrase("{user|Someone} set {setting} for {subject} (it was {before})", before=before, setting=after, **words)
+
+
+def _pair(name: str, value: str | None) -> str:
+    """Return a setting.  A value stays beside its name, by which a secret is recognised and masked."""
+    keyword, _, own_name = name.partition(" ")
+    if keyword == "op":
+        return Phrase("the operation {name}", name=f"{own_name} {_short(value or '')}".rstrip())
+    name = name if keyword.endswith("_defaults") else own_name or name
+    return name if value is None else f"{name}={quoted(_short(value))}"
+
+
+def quoted(value: str) -> str:
+    """Return a value as one word of the crm shell."""
+    return value if value.split() == [value] and '"' not in value else '"' + value.replace('"', r"\"") + '"'
+
+
+def _short(text: str) -> str:
+    return text if len(text) <= _LONGEST else "…"
+
+
+def _placement(change: Change) -> Phrase | None:
+    """Return a ban or a move as the request that it stands for."""
+    words = {"user": change.user, "constraint": change.subject}
+    if change.effect == ADDED and (move := _MOVE.fullmatch(change.after or "")):
+        return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **words, **move.groupdict())
+    if change.effect == CHANGED or not (ban := _BAN.fullmatch(change.after or change.before or "")):
+        return None
+    words |= ban.groupdict()
+    if change.effect == ADDED:
+        return Phrase("{user|Someone} banned {resource} from {node} (constraint {constraint})", **words)
+    return Phrase("{user|Someone} allowed {resource} on {node} again (constraint {constraint})", **words)
+
+
+def _object(change: Change) -> Phrase:
+    words = {"kind": change.name, "name": change.subject, "resources": listed(change.resources)}
+    if change.kind == CONSTRAINT and change.resources:
+        thing = Phrase("the {kind} constraint {name} for {resources}", **words)
+    elif change.name == "primitive":
+        thing = Phrase("the resource {name}", **words)
+    else:
+        thing = Phrase("the {kind} {name}", **words)
+    if change.effect == ADDED:
+        return Phrase("{user|Someone} added {thing}", user=change.user, thing=thing)
+    if change.effect == DELETED:
+        return Phrase("{user|Someone} deleted {thing}", user=change.user, thing=thing)
+    return Phrase("{user|Someone} changed {thing}", user=change.user, thing=thing)
+
+
+def differ(before: str | None, after: str | None) -> bool:
+    """Return whether two values are known to differ; where only one file has a secret masked, it may be the same."""
+    if before is None or after is None or before == after:
+        return before != after
+    return not (_may_stand_for(before, after) or _may_stand_for(after, before))
+
+
+def _may_stand_for(masked: str, value: str) -> bool:
+    """Return whether `value` has the text before the first mask of `masked`, and that behind its last one."""
+    parts = _MASK.split(masked)
+    return len(parts) > 1 and value.startswith(parts[0]) and value.endswith(parts[-1])

@@ -1,0 +1,117 @@
+"""The constraints of the latest configuration, in any syntax, and the graph that they form with the groups.
+
+Source: Pacemaker Explained, on groups, ordering and colocation constraints.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import configurations, members_in, parents_of, states_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import Constraint
+from ha_report.incident.model.core import base_name
+
+LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # how crm_resource begins the ids of its constraints
+BY_DRBD = "drbd-fence-by-handler"  # how crm-fence-peer.sh of drbd-utils begins them
+MINUS_INFINITY = ("-INFINITY", "-1000000")
+_OPTIONAL = ("Optional", "Serialize", "0")
+_STOPS_OR_UNORDERED = when_used(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
+_ROLE = when_used(r"(?i)(?:Master|Promoted|Slave)\b")
+_OF_PROMOTED = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
+_PROMOTES = when_used(r":promote\b|\bpromote (?:resource )?\S+ then")
+
+
+class Tie(NamedTuple):
+    """An edge of the graph: a resource starts after another, runs with it, or avoids it."""
+
+    kind: str  # "order", "colocation", "anti-colocation"
+    dependent: str
+    needed: str
+    constraint: Constraint | None = None  # None: they are neighbours in a group
+    is_mandatory: bool = True
+    is_of_role: bool = False  # it concerns only the promoted or the unpromoted instance
+
+
+def constraints(incident: Incident, kind: str | None = None) -> list[Constraint]:
+    """Return the constraints, or those of one kind."""
+    configured = next(configurations(incident), None)
+    return [row for row in configured.constraints if kind in (None, row.kind)] if configured else []
+
+
+def constraints_on(incident: Incident, name: str, kind: str | None = None) -> list[Constraint]:
+    """Return the constraints that name a resource, or the group or clone that holds it."""
+    names = holder_names(incident, name)
+    return [row for row in constraints(incident, kind) if not names.isdisjoint(row.resources)]
+
+
+def is_of_promotion(constraint: Constraint) -> bool:
+    """Say whether a location constraint concerns only the promoted role."""
+    return _OF_PROMOTED.search(constraint.text) is not None
+
+
+def holder_names(incident: Incident, name: str) -> set[str]:
+    """Return the names by which constraints can refer to a resource: its own, and those of its groups and clones."""
+    shown = (base_name(state.parent) for state in states_of(incident, name) if state.parent)
+    return {name, base_name(name), *shown, *(parent.id for parent in parents_of(incident, name))}
+
+
+def outermost(incident: Incident, name: str) -> str:
+    """Return the outermost group or clone that holds a resource, else the resource."""
+    parents = parents_of(incident, name)
+    return parents[-1].id if parents else name
+
+
+@per_incident
+def ties(incident: Incident) -> list[Tie]:
+    """Return all edges, those of groups first."""
+    configured = next(configurations(incident), None)
+    groups = [resource for resource in configured.resources if resource.kind == "group"] if configured else []
+    neighbours = [pair for group in groups for pair in pairwise(group.children)]
+    found = [Tie(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
+    return found + [tie for constraint in constraints(incident) for tie in _ties_of(constraint)]
+
+
+def _ties_of(constraint: Constraint) -> Iterator[Tie]:
+    names, score, text = constraint.resources, constraint.score or "", constraint.text
+    is_set = bool(names[2:])
+    for first, second in pairwise(names):
+        if constraint.kind == "colocation":
+            kind = "anti-colocation" if score.startswith("-") else "colocation"
+            yield Tie(kind, first, second, constraint, score == "INFINITY" and not is_set, bool(_ROLE.search(text)))
+        elif constraint.kind == "order" and not score.startswith("-"):
+            is_mandatory = score not in _OPTIONAL and not _STOPS_OR_UNORDERED.search(text)
+            yield Tie("order", second, first, constraint, is_mandatory, bool(_PROMOTES.search(text)))
+            if is_set:  # its members need not be in sequence
+                yield Tie("order", first, second, constraint, is_mandatory=False)
+
+
+def tied_to(incident: Incident, kind: str, name: str) -> Iterator[str]:
+    """Yield the resources that ties of a kind lead to, the nearest first.  In doubt there is a tie."""
+    edges, seen = _edges(incident, kind), set()
+    waiting = members_in(incident, base_name(name))
+    for current in waiting:
+        for needed in (other for holder in holder_names(incident, current) for other in edges.get(holder, ())):
+            if needed not in seen:
+                new = [member for member in members_in(incident, needed) if member not in seen]
+                seen.update(new)
+                waiting += new
+                yield from new
+
+
+def is_tied(incident: Incident, kind: str, name: str, needed: str) -> bool:
+    """Say whether groups and constraints of a kind lead from a resource to another, or to a part of it."""
+    return not set(members_in(incident, needed)).isdisjoint(tied_to(incident, kind, name))
+
+
+@per_incident
+def _edges(incident: Incident, kind: str) -> dict[str, list[str]]:
+    edges: dict[str, list[str]] = defaultdict(list)
+    for tie in ties(incident):
+        if tie.kind == kind:
+            edges[tie.dependent].append(tie.needed)
+            if kind != "order":
+                edges[tie.needed].append(tie.dependent)
+    return dict(edges)

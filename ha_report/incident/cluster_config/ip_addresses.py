@@ -1,0 +1,142 @@
+"""The IP addresses among the resources: which they are, which share an address, and where their network is.
+
+Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
+"""
+
+import re
+from collections.abc import Mapping
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import (
+    agent_of,
+    agent_type,
+    configurations,
+    known_nodes,
+    multi_node_resources,
+    parameters_of,
+)
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.incident.model.core import Event, OcfRc, Source, base_name
+from ha_report.incident.nodes.node_network import bare_name, covers, ip_of, last_networks, network_of
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.tolerances import DEFAULT_TIMEOUT
+
+ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
+
+_NAMED_SO = when_used(r"ipaddr|vip|(?:^|[_.-])ip(?:\d|[_.-]|$)", re.IGNORECASE)
+_LINK_DOWN = when_used(r"available, but device has status")
+
+
+def is_address(failure: Failure) -> bool:
+    """Say whether the resource is an IP address: by its agent, or if that is not known, by its name."""
+    if failure.agent_type is not None:
+        return failure.agent_type in ADDRESS_AGENTS
+    return "findif" in (failure.reason or "") or _NAMED_SO.search(failure.resource) is not None
+
+
+def is_link_down(failure: Failure) -> bool:
+    """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
+    return is_address(failure) and _LINK_DOWN.search(failure.reason or "") is not None
+
+
+def is_gone(failure: Failure) -> bool:
+    """Say whether a recurring monitor found a resource stopped that should run."""
+    return (
+        failure.operation == "monitor"
+        and not failure.is_probe
+        and failure.rc == OcfRc.NOT_RUNNING
+        and not failure.timed_out
+    )
+
+
+@per_incident
+def addresses(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
+    """Return the resources that are IP addresses, with the address, by the latest configuration."""
+    for configuration in configurations(incident):
+        found = [(resource, resource.parameters["ip"]) for resource in configuration.resources
+                 if agent_type(resource.agent) in ADDRESS_AGENTS and ip_of(resource.parameters.get("ip"))]  # fmt: skip
+        if found:
+            return found
+    return []
+
+
+def sharing(incident: Incident) -> dict[str, list[ConfiguredResource]]:
+    """Return the addresses that are configured for several resources, with these resources.
+
+    Clones do not count: LVS has the same address on the loopback interface of each real server.
+    """
+    found: dict[str, list[ConfiguredResource]] = {}
+    for configuration in configurations(incident):
+        single = (resource for resource in configuration.resources if _is_single_address(incident, resource))
+        for shared, several in grouped(single, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
+            if len(several) > 1 and all(_still(incident, resource) for resource in several):
+                found.setdefault(shared, several)
+    return found
+
+
+def _is_single_address(incident: Incident, resource: ConfiguredResource) -> bool:
+    return (
+        resource.kind == "primitive"
+        and agent_type(resource.agent) in ADDRESS_AGENTS
+        and ip_of(resource.parameters.get("ip")) is not None
+        and "ip" not in resource.by_rule
+        and resource.id not in multi_node_resources(incident)
+    )
+
+
+def _still(incident: Incident, resource: ConfiguredResource) -> bool:
+    """Say whether no later file gives the resource another address."""
+    latest = (parameters_of(incident, resource.id) or {}).get("ip")
+    return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
+
+
+def other_stopped(incident: Incident, failure: Failure) -> Event | None:
+    """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
+    at = failure.time_us
+    if at is None:
+        return None
+    since = at - 2 * (failure.first.interval_ms or 0) * 1000 - DEFAULT_TIMEOUT
+    stops = [
+        event
+        for event in between(events_of(incident, "operation-result"), since, at - 1)
+        if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
+        and event.resource is not None and base_name(event.resource) != failure.resource
+        and _is_of_address(incident, event.resource)
+    ]  # fmt: skip
+    return stops[-1] if stops else None
+
+
+def _is_of_address(incident: Incident, resource: str) -> bool:
+    agent = agent_type(agent_of(incident, resource))
+    return agent in ADDRESS_AGENTS if agent else _NAMED_SO.search(resource) is not None
+
+
+def segment_of(incident: Incident, address: str | None, parameters: Mapping[str, str] | None) -> str | None:
+    """Return the network of an address, by its netmask or by the network of a node."""
+    if address is None:
+        return None
+    network = network_of(address, (parameters or {}).get("cidr_netmask"))
+    if network is not None and network.prefixlen < network.max_prefixlen:
+        return str(network)
+    segments = (segment for known in last_networks(incident) for _, segment, _ in known.segments())
+    return next((str(network_of(*each.split("/", 1))) for each in segments if covers(each, ip_of(address))), None)
+
+
+def needs_route(parameters: Mapping[str, str]) -> bool:
+    """Say whether the agent needs the routing table, because nic or cidr_netmask is not set."""
+    return not (parameters.get("nic") and parameters.get("cidr_netmask"))
+
+
+def interfaces_in_segment(incident: Incident, address: str) -> dict[str, tuple[str, Source]]:
+    """Return for each node of the cluster its first interface in the network of an address, if one is up."""
+    nodes = known_nodes(incident)
+    return {
+        network.node: (bare_name(found[0][0]), found[0][1])
+        for network in last_networks(incident)
+        if network.node in (nodes or [network.node])
+        and (found := network.in_segment(address))
+        and not network.down_in_segment(address)
+    }

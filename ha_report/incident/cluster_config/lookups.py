@@ -1,0 +1,355 @@
+"""Finds how resources, nodes and the cluster are configured, by the latest files."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import (
+    CollectedNode,
+    Configuration,
+    ConfiguredResource,
+    MachineFacts,
+    Member,
+    SbdSetting,
+    StackFacts,
+)
+from ha_report.incident.model.core import (
+    PROMOTED,
+    UNPROMOTED,
+    ResourceState,
+    Snapshot,
+    Source,
+    base_name,
+    looks_like_fence_device,
+)
+from ha_report.times import SECOND
+
+# Agents that are known by their name in a log; other programs that write such lines may be daemons.
+_KNOWN_WRITERS = (
+    "IPaddr2",
+    "IPaddr",
+    "IPv6addr",
+    "apache",
+    "pgsql",
+    "mysql",
+    "Filesystem",
+    "LVM",
+    "LVM-activate",
+    "VirtualDomain",
+)
+
+CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
+
+TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
+_OF_CLONES = ("promote", "demote", "notify")
+
+
+def configurations(incident: Incident) -> Iterator[Configuration]:
+    """Yield the configurations in the files, the latest first."""
+    return (configuration for _, configuration in _dated_configurations(incident))
+
+
+@per_incident
+def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configuration]]:
+    """Return the same with their times.  Those of nodes on which no cluster runs come last, as these miss all changes."""
+    stopped = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
+    files = sorted(incident.facts, key=lambda file: file.node not in stopped)
+    found = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
+    # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
+    unfit = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
+    unfit |= {file.path for file in incident.inputs if file.skipped or file.node in stopped}
+    cibs = (
+        place for place, (file, facts) in enumerate(found) if facts.source_format == "cib" and file.file not in unfit
+    )
+    if found and found[0][1].source_format != "cib":
+        found.insert(0, found.pop(next(cibs, 0)))
+    return [(file.time_us, facts) for file, facts in found]
+
+
+def _current_configurations(incident: Incident) -> Iterator[Configuration]:
+    """Yield the configurations up to the latest whole CIB: a property that only older ones have was deleted since."""
+    for configuration in configurations(incident):
+        yield configuration
+        if configuration.source_format == "cib" and configuration.properties:
+            return
+
+
+def configured_resources(incident: Incident) -> Iterator[ConfiguredResource]:
+    """Yield the resources of all configurations, those of the latest first."""
+    return (resource for configuration in configurations(incident) for resource in configuration.resources)
+
+
+@per_incident
+def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
+    """Return how the resource `name`, with or without an instance number, is configured.
+
+    Files that were collected together complete each other.
+    """
+    versions = _configured(incident).get(base_name(name))
+    if not versions:
+        return None
+    latest = versions[0][0]
+    together = [resource for time_us, resource in versions if time_us == latest or _near(time_us, latest)]
+    best = together[0]
+    for other in together[1:]:
+        best = replace(
+            best,
+            agent=best.agent or other.agent,
+            parameters={**other.parameters, **best.parameters},
+            parameter_sources={**other.parameter_sources, **best.parameter_sources},
+            meta={**other.meta, **best.meta},
+            operations=best.operations or other.operations,
+        )
+    return best
+
+
+@per_incident
+def _configured(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
+    """Return the configurations of each resource with the time at which they were collected, the latest first."""
+    dated = ((time_us, resource) for time_us, each in _dated_configurations(incident) for resource in each.resources)
+    return grouped(dated, lambda version: version[1].id)
+
+
+def _near(first_us: int | None, second_us: int | None) -> bool:
+    return first_us is not None and second_us is not None and abs(first_us - second_us) <= SECOND
+
+
+@per_incident
+def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
+    """Return the groups and clones that hold the resource `name`, the nearest first."""
+    for holders, names in _parents_by_child(incident):
+        found: list[ConfiguredResource] = []
+        inner = base_name(name)
+        # A damaged file may have a group that contains itself.
+        while (outer := holders.get(inner)) is not None and outer not in found:
+            found.append(outer)
+            inner = outer.id
+        if found or inner in names:
+            return tuple(found)
+    return ()
+
+
+@per_incident
+def _parents_by_child(incident: Incident) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
+    """Return for each configuration the parent of each resource and the names of all resources, the latest first."""
+    found = []
+    for configuration in configurations(incident):
+        # The first group that names a resource is its parent: in a dict the last entry stays.
+        holders = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
+        found.append((holders, frozenset(resource.id for resource in configuration.resources)))
+    return found
+
+
+def group_of(incident: Incident, name: str) -> ConfiguredResource | None:
+    """Return the group that holds a resource."""
+    return next((parent for parent in parents_of(incident, name) if parent.kind == "group"), None)
+
+
+def clone_of(incident: Incident, name: str) -> str:
+    """Return the clone or bundle that holds a resource; without one, the resource itself."""
+    return next((parent.id for parent in parents_of(incident, name) if parent.kind in CLONES), name)
+
+
+def members_in(incident: Incident, name: str) -> list[str]:
+    """Return a resource and all that it holds, in order."""
+    found: dict[str, None] = {}
+    waiting = [name]
+    while waiting:
+        resource = resource_of(incident, current := waiting.pop())
+        if current not in found:  # a damaged file may have a group that contains itself
+            found[current] = None
+            waiting += reversed(resource.children) if resource else ()
+    return list(found)
+
+
+def primitives_in(incident: Incident, name: str) -> list[str]:
+    """Return the primitives that a group, clone or bundle holds; of any other name, this name."""
+    return [
+        inner for inner in members_in(incident, name) if not ((held := resource_of(incident, inner)) and held.children)
+    ]
+
+
+def levels_of(incident: Incident, name: str) -> list[ConfiguredResource]:
+    """Return a resource and the groups and clones that hold it, the nearest first."""
+    return [level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None]
+
+
+def _meta_of(incident: Incident, name: str, attribute: str) -> str:
+    """Return a meta attribute of a resource; a group or clone sets it for members without one."""
+    return next((level.meta[attribute] for level in levels_of(incident, name) if attribute in level.meta), "")
+
+
+def is_disabled(incident: Incident, name: str) -> bool:
+    """Say whether target-role keeps a resource stopped."""
+    return _meta_of(incident, name, "target-role").lower() == "stopped"
+
+
+def is_promotable(incident: Incident, name: str) -> bool:
+    """Say whether a resource is a promotable clone, or is inside one."""
+    return any(
+        level.kind == "master"
+        or level.meta.get("promotable", "").lower() in TRUE
+        or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
+        for level in levels_of(incident, name)
+    )
+
+
+def serves(incident: Incident, resource: str) -> bool:
+    """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
+    agent = agent_of(incident, resource)
+    if agent is None:
+        return not looks_like_fence_device(resource)
+    return not agent.startswith("stonith:") and agent != "ocf:pacemaker:remote"
+
+
+def states_of(incident: Incident, name: str) -> list[ResourceState]:
+    """Return the instances of a resource in the last known state; `name` has no instance number."""
+    return _states(incident).get(name, [])
+
+
+@per_incident
+def _states(incident: Incident) -> dict[str, list[ResourceState]]:
+    return grouped(incident.resources, lambda instance: base_name(instance.id))
+
+
+def properties_of(incident: Incident) -> dict[str, str]:
+    """Return the cluster's properties by the latest files."""
+    properties: dict[str, str] = {}
+    for configuration in _current_configurations(incident):
+        properties = {**configuration.properties, **properties}
+    return properties
+
+
+def fencing_option(incident: Incident, option: str) -> tuple[str, str | None]:
+    """Return the name under which the property "fencing-OPTION" is set, and its value; None if it is not set.
+
+    Pacemaker 3.0.2 renamed "stonith-OPTION".  If both are set, the new name counts: lib/common/options.c.
+    """
+    properties = properties_of(incident)
+    name = f"fencing-{option}" if f"fencing-{option}" in properties else f"stonith-{option}"
+    return name, properties.get(name)
+
+
+def property_source(incident: Incident, *names: str) -> Source | None:
+    """Return the line that sets the first of the properties `names` that is set at all."""
+    for configuration in _current_configurations(incident):
+        for name in names:
+            if name in configuration.property_sources:
+                return configuration.property_sources[name]
+    return None
+
+
+def parameters_of(incident: Incident, name: str) -> Mapping[str, str] | None:
+    """Return the parameters of the resource `name`; None if its configuration is not known."""
+    resource = resource_of(incident, name)
+    return None if resource is None else resource.parameters
+
+
+def agent_of(incident: Incident, name: str, reported: str | None = None) -> str | None:
+    """Return the agent of a resource: the `reported` one, else the one that any file names."""
+    if reported:
+        return reported
+    resource = resource_of(incident, name)
+    if resource is not None and resource.agent:
+        return resource.agent
+    shown = next((instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None)
+    return shown or _writers(incident).get(base_name(name))
+
+
+@per_incident
+def _writers(incident: Incident) -> dict[str, str]:
+    """Return the agents that log lines name with a resource, without their class: "IPaddr2(r_ip)[158]: ERROR: ..."."""
+    lines = events_of(incident, "agent-error", "agent-warning")
+    return {
+        base_name(event.resource): event.program
+        for event in lines
+        if event.resource and event.program in _KNOWN_WRITERS
+    }
+
+
+def agent_type(agent: str | None) -> str | None:
+    """Return the last part of an agent's name: "IPaddr2"."""
+    return agent.rsplit(":", 1)[-1] if agent else None
+
+
+def known_nodes(incident: Incident) -> list[str]:
+    """Return the names of the cluster's nodes in snapshots, configuration and logs."""
+    names = [node.name for node in incident.nodes]
+    for configuration in _current_configurations(incident):
+        names += configuration.nodes
+    return [name for name in dict.fromkeys(names) if name not in incident.strangers]
+
+
+def node_list(incident: Incident) -> tuple[Member, ...]:
+    """Return the nodes in corosync.conf; of several such files, the longest list."""
+    files = {file.path for file in incident.inputs if file.format == "corosync.conf"}
+    lists = (file.facts.nodes for file in incident.facts if file.file in files and isinstance(file.facts, StackFacts))
+    return max(lists, key=len, default=())
+
+
+def failure_timeout_of(incident: Incident, name: str) -> str | None:
+    """Return the failure-timeout of a resource; None if none is set."""
+    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
+    timeout = _meta_of(incident, name, "failure-timeout") or defaults.get("failure-timeout")
+    return timeout if timeout and timeout.strip("0smh") else None
+
+
+def migration_threshold_of(incident: Incident, name: str) -> str | None:
+    """Return the migration-threshold of a resource; None if no configuration has the resource."""
+    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
+    threshold = _meta_of(incident, name, "migration-threshold") or defaults.get("migration-threshold")
+    return threshold or ("INFINITY" if resource_of(incident, name) else None)
+
+
+def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:
+    """Return the variables of sbd on a node; if its file is missing, those of another node, which should be the same."""
+    files = [(owner, facts.sbd_settings) for owner, facts in machine_facts(incident) if facts.sbd_settings]
+    chosen = [settings for owner, settings in files if owner == node] or [settings for _, settings in files]
+    return {setting.name: setting for setting in chosen[-1]} if chosen else {}
+
+
+def collected_nodes(incident: Incident) -> list[CollectedNode]:
+    """Return the result of collecting on each node, from the manifests of bundles."""
+    return [node for _, facts in machine_facts(incident) for node in facts.nodes]
+
+
+def stack_facts(incident: Incident) -> list[StackFacts]:
+    """Return what each file shows of corosync or Heartbeat, the latest last."""
+    return [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+
+
+def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
+    """Return what each file shows of a machine, with the node that the file is of, if that is known."""
+    return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
+
+
+@per_incident
+def multi_node_resources(incident: Incident) -> frozenset[str]:
+    """Return what a clone or bundle holds: by the configuration, else by instance numbers, roles and operations."""
+    kinds = {resource.id: resource.kind for resource in configured_resources(incident)}
+    holders = [name for name, kind in kinds.items() if kind in CLONES]
+    # Old versions of crm_mon name the clone alone.
+    many = {name for holder in holders for name in members_in(incident, holder)}
+    many |= {name for snapshot in incident.snapshots if snapshot.format != "cib" for name in _shown(snapshot, kinds)}
+    many |= {
+        base_name(event.resource)
+        for event in events_of(incident, "operation-result", "action-requested", "action-planned")
+        if event.resource and (event.operation in _OF_CLONES or base_name(event.resource) != event.resource)
+    }
+    return frozenset(many)
+
+
+def _shown(snapshot: Snapshot, configured: dict[str, str]) -> Iterator[str]:
+    """Yield the clones in a status; what it lists on several nodes is one, unless the configuration shows otherwise."""
+    seen: set[str] = set()
+    for instance in snapshot.resources:
+        name = base_name(instance.id)
+        if (
+            name != instance.id
+            or instance.role in (*PROMOTED, *UNPROMOTED)
+            or (name in seen and name not in configured)
+        ):
+            yield name
+        seen.add(name)

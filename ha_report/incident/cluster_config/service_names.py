@@ -1,0 +1,69 @@
+"""The names under which the service of a resource logs."""
+
+import re
+from functools import lru_cache
+from pathlib import PurePosixPath
+
+from ha_report.incident.cluster_config.lookups import agent_type, parameters_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.unit_setup import programs_of_unit
+
+SERVICE_CLASSES = ("systemd", "service", "lsb")
+# Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
+_PROGRAMS = {
+    "apache2": ("httpd", "apachectl", "start_apache2"),
+    "bind9": ("named",),
+    "mariadb": ("mysqld",),
+    "mysql": ("mysqld",),
+    "postgresql": ("postgres", "pg_ctl"),
+    "redis": ("redis-server",),
+}
+# The same for agents of services that write to the system log.
+_PROGRAMS_OF_AGENTS = {
+    "apache": ("apache2", "httpd"),
+    "dhcpd": ("dhcpd",),
+    "galera": ("mariadbd", "mysqld"),
+    "iSCSILogicalUnit": ("tgtd",),
+    "iSCSITarget": ("tgtd",),
+    "mariadb": ("mariadbd", "mysqld"),
+    "mysql": ("mariadbd", "mysqld"),
+    "named": ("named",),
+    "nfsserver": ("rpc.idmapd", "rpc.mountd", "rpc.statd", "rpc.nfsd", "rpcbind", "nfsdcld"),
+    "nginx": ("nginx",),
+    "pgsql": ("postgres",),
+    "pgsqlms": ("postgres",),
+    "postfix": ("postfix",),
+    "redis": ("redis-server", "redis"),
+    "Squid": ("squid",),
+    "tomcat": ("tomcat",),
+    "vsftpd": ("vsftpd",),
+}
+_COMMON_WORDS = frozenset(
+    ("res", "rsc", "resource", "service", "server", "cluster", "clone", "prim", "bin", "bash", "run")
+)
+
+
+def programs_of(agent: str | None) -> list[str]:
+    """Return the names under which the service of an agent or unit is known to log."""
+    kind, _, unit = (agent or "").partition(":")
+    if kind not in SERVICE_CLASSES:
+        return list(_PROGRAMS_OF_AGENTS.get(agent_type(agent) or "", ()))
+    name = unit.removesuffix(".service").partition("@")[0]
+    return [name, *_PROGRAMS.get(name, ())]
+
+
+def service_names(incident: Incident, resource: str, agent: str | None) -> frozenset[str]:
+    """Return the names under which a service may log: by its agent, its resource, and the programs in its parameters or unit."""
+    values = dict(parameters_of(incident, resource) or {}).values()
+    programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
+    programs += programs_of_unit(incident, agent)
+    words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
+    known = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
+    return frozenset(name.lower() for name in (*known, *programs, *words)) - _COMMON_WORDS
+
+
+@lru_cache(maxsize=1024)
+def is_one_of(program: str, names: frozenset[str]) -> bool:
+    """Say whether a program has one of `names`, also as a daemon (food) or with a suffix (foo-server, foo/smtpd)."""
+    stem = re.split(r"[-_/@.\d]", program)[0]
+    return not names.isdisjoint((program, stem, stem.removesuffix("d")))

@@ -1,0 +1,100 @@
+"""The one list of facts, and its look-ups.  Each kind is worked out when it is first asked for."""
+
+from collections.abc import Callable
+from functools import partial
+
+from ha_report.incident.event_lookups import TimeIndex
+from ha_report.incident.facts import (
+    of_changes_and_jobs,
+    of_cluster,
+    of_failures,
+    of_fencing,
+    of_holds,
+    of_nodes,
+    of_outages,
+    of_runs,
+)
+from ha_report.incident.facts.end_of_evidence import up_to_horizon
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+
+_MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
+    FactKind.RAN: partial(of_runs.ran, kind=FactKind.RAN),
+    FactKind.PROMOTED: partial(of_runs.ran, kind=FactKind.PROMOTED),
+    FactKind.FAILED: of_failures.failed,
+    FactKind.DOWN: partial(of_outages.outages, kind=FactKind.DOWN),
+    FactKind.UNSEEN: partial(of_outages.outages, kind=FactKind.UNSEEN),
+    FactKind.NOT_PROMOTED: of_outages.not_promoted,
+    FactKind.MOVED: partial(of_outages.moves, kind=FactKind.MOVED),
+    FactKind.RESTARTED: partial(of_outages.moves, kind=FactKind.RESTARTED),
+    FactKind.RAN_TWICE: of_outages.ran_twice,
+    FactKind.BANNED: of_holds.bans,
+    FactKind.HELD: of_holds.holds,
+    FactKind.MEMBER: of_nodes.members,
+    FactKind.ABSENT: of_nodes.absent,
+    FactKind.STANDBY: of_nodes.standbys,
+    FactKind.MAINTENANCE: of_nodes.maintenances,
+    FactKind.BOOTED: of_nodes.boots,
+    FactKind.DC: of_nodes.dcs,
+    FactKind.LINK_DOWN: of_cluster.links_down,
+    FactKind.SPLIT: of_cluster.splits,
+    FactKind.NO_QUORUM: of_cluster.without_quorum,
+    FactKind.FENCING_REQUESTED: of_fencing.requests,
+    FactKind.DEVICE_TRIED: of_fencing.devices_tried,
+    FactKind.FENCED: partial(of_fencing.results, kind=FactKind.FENCED),
+    FactKind.FENCING_FAILED: partial(of_fencing.results, kind=FactKind.FENCING_FAILED),
+    FactKind.FENCING_CONFIRMED: partial(of_fencing.results, kind=FactKind.FENCING_CONFIRMED),
+    FactKind.TICKET: of_cluster.tickets,
+    FactKind.CHANGED: of_changes_and_jobs.changes,
+    FactKind.CLEANED_UP: of_failures.clean_ups,
+    FactKind.JOB: of_changes_and_jobs.jobs,
+}
+
+
+@per_incident
+def facts_of(incident: Incident, *kinds: FactKind) -> list[Fact]:
+    """Return the facts of some kinds, or of all, in order of time; those without a time come last."""
+    if len(kinds) == 1:
+        return up_to_horizon(incident, kinds[0], _MAKERS[kinds[0]](incident))
+    return sorted((fact for kind in kinds or FactKind for fact in facts_of(incident, kind)), key=order_of)
+
+
+def fact_with_id(incident: Incident, fact_id: str) -> Fact:
+    """Return the fact that has an id."""
+    return _by_id(incident, FactKind(fact_id.rpartition("-")[0]))[fact_id]
+
+
+def of_resource(incident: Incident, resource: str, *kinds: FactKind) -> list[Fact]:
+    """Return the facts of some kinds on a resource, in order of time."""
+    return _by_field(incident, "resource", kinds).get(resource, [])
+
+
+def of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
+    """Return the facts of some kinds on a node, in order of time."""
+    return _by_field(incident, "node", kinds).get(node, [])
+
+
+def following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fact]:
+    """Return the facts of some kinds that belong to a fact, in order of time."""
+    return _by_field(incident, "follows", kinds).get(fact.id, [])
+
+
+def during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
+    """Return the facts of some kinds that may have held in the `span` of another one, in order of time."""
+    return _by_time(incident, kinds).touching(*span)
+
+
+@per_incident
+def _by_id(incident: Incident, kind: FactKind) -> dict[str, Fact]:
+    return {fact.id: fact for fact in facts_of(incident, kind)}
+
+
+@per_incident
+def _by_field(incident: Incident, field: str, kinds: tuple[FactKind, ...]) -> dict[str | None, list[Fact]]:
+    return grouped(facts_of(incident, *kinds), lambda fact: getattr(fact, field))
+
+
+@per_incident
+def _by_time(incident: Incident, kinds: tuple[FactKind, ...]) -> TimeIndex[Fact]:
+    return TimeIndex(facts_of(incident, *kinds), lambda fact: fact.span)

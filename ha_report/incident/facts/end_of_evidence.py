@@ -1,0 +1,45 @@
+"""Ends the facts that the files cannot follow to their end.
+
+The log and the saved CIB of a node that has left show nothing of what the other nodes did afterwards.
+"""
+
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.history.absences import Onset, absences_of
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.time_bounds import Bounds, last_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import MEMBER
+
+_CHANGED_BY_OTHERS = (
+    FactKind.RAN, FactKind.PROMOTED, FactKind.BANNED, FactKind.HELD, FactKind.MEMBER, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.DC, FactKind.TICKET,
+)  # fmt: skip
+
+
+def up_to_horizon(incident: Incident, kind: FactKind, facts: list[Fact]) -> list[Fact]:
+    """Return the facts of a kind; one that held when the last node with a log left may have ended at any later time."""
+    horizon_us = _horizon_us(incident) if kind in _CHANGED_BY_OTHERS else None
+    if horizon_us is None:
+        return facts
+    return [
+        fact._replace(end=Bounds(last_of(horizon_us, fact.begin.earliest_us), None)) if fact.lasts else fact
+        for fact in facts
+    ]
+
+
+@per_incident
+def _horizon_us(incident: Incident) -> int | None:
+    """Return when the last node with a log left for good, if others went on and no later status shows them."""
+    history = history_of(incident)
+    logged = [node for node in history.nodes if history.times.has_log(node)]
+    last = [absence for node in logged for absence in absences_of(incident, node)[-1:]]
+    gone = [absence for absence in last if absence.end is None and absence.onset is not Onset.CUT_OFF]
+    if len(gone) < len(logged) or not any(own[-1].state == Membership.ONLINE for own in history.nodes.values()):
+        return None
+    left_us = last_of(*(absence.begin.earliest_us for absence in gone))
+    noticed_us = last_of(*(absence.noticed_us for absence in gone)) or 0
+    later = (status for status in statuses(incident) if status.order_us > noticed_us)
+    return (
+        None if any(state.startswith(MEMBER) for status in later for state in status.node_states.values()) else left_us
+    )

@@ -1,0 +1,57 @@
+"""Facts on what people and jobs did."""
+
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.model import BOOT, OF_CONFIGURATION, TICKET, Change
+from ha_report.incident.facts.model import Fact, FactKind, numbered
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.history.time_bounds import at, within
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.operations.cron_and_timer_jobs import ScheduledJob, is_recurring_monitor, jobs_before
+
+_MOST_MONITORS = 20  # the log around each is read again
+
+
+@per_incident
+def change_facts(incident: Incident) -> dict[Change, Fact]:
+    """Return the fact of each change; a boot is a fact of its own."""
+    own = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
+    return dict(zip(own, numbered(map(_changed, own)), strict=True))
+
+
+def changes(incident: Incident) -> list[Fact]:
+    """Return what was changed, in the cluster and on its nodes."""
+    return list(change_facts(incident).values())
+
+
+def _changed(change: Change) -> Fact:
+    is_between = change.since_us is not None and change.kind in (*OF_CONFIGURATION, TICKET)
+    time = within(change.since_us, change.time_us) if is_between else at(change.time_us)
+    resource = change.resources[0] if len(change.resources) == 1 else None
+    return Fact(
+        FactKind.CHANGED,
+        time,
+        time,
+        resource,
+        change.node,
+        how=change.kind,
+        detail=change.sentence,
+        sources=change.sources,
+    )
+
+
+def jobs(incident: Incident) -> list[Fact]:
+    """Return the jobs that began just before one of the latest failed monitors."""
+    monitors = [failure for failure in failed_facts(incident) if is_recurring_monitor(failure)][-_MOST_MONITORS:]
+    runs = {
+        (failure.node, job.name, job.time_us): job
+        for failure in monitors
+        for before in jobs_before(incident, failure)
+        for job in before
+    }
+    return numbered(_job(node, job) for (node, _, _), job in runs.items())
+
+
+def _job(node: str | None, job: ScheduledJob) -> Fact:
+    time = at(job.time_us)
+    return Fact(FactKind.JOB, time, time, node=node, detail=job.name, sources=(Source(job.line.file, job.line.line),))

@@ -1,0 +1,109 @@
+"""Services that run, but not as they should: a clone that lacks instances, and a resource that fails again and again."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.constraint_graph import constraints, holder_names
+from ha_report.incident.cluster_config.lookups import (
+    CLONES,
+    FALSE,
+    multi_node_resources,
+    parents_of,
+    properties_of,
+    serves,
+    states_of,
+)
+from ha_report.incident.event_lookups import failed_by_resource
+from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.model import RUNS, PeriodCause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.tolerances import FLAPPING
+from ha_report.times import SECOND
+
+_FEWEST = 3  # failures in a row that are flapping
+_MISSED = 3  # it has ended after this many of its intervals without a failure
+
+
+class Degraded(NamedTuple):
+    """A clone that runs on fewer nodes than it should."""
+
+    name: str
+    running: int
+    wanted: int
+
+
+class Flapping(NamedTuple):
+    """A resource that fails soon after each start, up to the end of the files."""
+
+    name: str
+    failures: int
+    every_us: int  # on average
+    since_us: int
+
+
+def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
+    """Return the clones that run, but are missing on a node that is ready for them."""
+    found: dict[str, Degraded] = {}
+    for name in sorted(multi_node_resources(incident)):
+        running = len(whereabouts(incident, name).running)
+        if running and serves(incident, name) and history_of(incident).unwanted_now(name) is None:
+            clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
+            most = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
+            wanted = running + len(list(_missing_on(incident, name)))
+            wanted = min(wanted, int(most[:9])) if most and most.isdecimal() else wanted
+            shown = clone.id if clone else next((row.parent for row in states_of(incident, name) if row.parent), name)
+            if running < min(wanted, found[shown].running if shown in found else wanted):
+                found[shown] = Degraded(shown, running, wanted)
+    return tuple(found.values())
+
+
+def _missing_on(incident: Incident, name: str) -> Iterator[str]:
+    """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
+    ready = {node.name: node for node in incident.nodes if node.state == "online" and is_node_up(incident, node.name)}
+    failed = {failed.node for failed in failed_by_resource(incident).get(name, ())}
+    is_free = _may_run_everywhere(incident, name)
+    for node, period in history_of(incident).last(name).items():
+        if node in ready and period.state not in RUNS:
+            is_remote = not {"remote", "guest"}.isdisjoint(ready[node].roles)
+            if period.cause == PeriodCause.FAILURE or node in failed or (is_free and not is_remote):
+                yield node
+        elif node in failed and period.state not in RUNS and not any(each.state for each in incident.nodes):
+            yield node  # a pasted status may lack the list of nodes
+
+
+def _may_run_everywhere(incident: Incident, name: str) -> bool:
+    """Say whether a clone is meant for all nodes: by its configuration, else by a status that lists a stopped instance."""
+    holders = parents_of(incident, name)
+    if not holders:
+        rows = states_of(incident, name)
+        is_bundled = any(node.name in {row.node for row in rows} for node in incident.nodes if "guest" in node.roles)
+        return not is_bundled and any(not row.runs for row in rows)
+    if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
+        return False
+    names = holder_names(incident, name)
+    return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
+
+
+def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
+    """Return the resources that run now, but have failed at short intervals up to the end of the files."""
+    found = (_flapping(incident, name) for name in sorted(history_of(incident).periods) if serves(incident, name))
+    return tuple(flapping for flapping in found if flapping and whereabouts(incident, flapping.name).runs)
+
+
+def _flapping(incident: Incident, name: str) -> Flapping | None:
+    times = sorted(
+        period.begin_us
+        for periods in history_of(incident).periods[name].values()
+        for period in periods
+        if period.cause == PeriodCause.FAILURE and period.operation == "monitor" and period.begin_us
+    )
+    first = len(times) - 1
+    while first > 0 and times[first] - times[first - 1] <= FLAPPING:
+        first -= 1
+    run = times[first:]
+    if len(run) < _FEWEST or run[-1] - run[0] < _FEWEST * SECOND:  # instances of a clone can fail together
+        return None
+    every_us = (run[-1] - run[0]) // (len(run) - 1)
+    is_over = (incident.window_us[1] or 0) - run[-1] > _MISSED * every_us
+    return None if is_over else Flapping(name, len(run), every_us, run[0])

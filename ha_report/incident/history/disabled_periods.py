@@ -1,0 +1,132 @@
+"""When each resource was not meant to run: target-role kept it stopped, or it was deleted."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from itertools import pairwise
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.lookups import is_disabled, primitives_in, resource_of
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
+from ha_report.incident.history.model import Observation, Span, State
+from ha_report.incident.history.statuses import ClusterStatus, shown_resources, statuses
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Revision, Source
+from ha_report.incident.tolerances import ROUNDING, START_UNDER_WAY
+
+DISABLED, REMOVED = "disabled", "removed"
+
+
+class _Change(NamedTuple):
+    time_us: int
+    resource: str
+    what: str | None  # None: it is meant to run
+    source: Source | None
+    is_start: bool = False
+    is_exact: bool = True
+
+
+def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
+    """Return when each resource was disabled or removed, in order; the latest configuration decides what lasts."""
+    starts = [
+        _Change(result.time_us, result.resource, None, result.source, is_start=True)
+        for result in results
+        if result.operation == "start" and result.time_us is not None
+    ]
+    names = {result.resource for result in results if result.state != State.UNKNOWN}
+    changes = [*_logged(incident), *_shown(incident, names), *starts]
+    spans: dict[str, list[Span]] = defaultdict(list)
+    for change in sorted(changes, key=lambda change: change.time_us):
+        _apply(spans[change.resource], change)
+    for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
+        if not spans[name] and resource_of(incident, name) is not None and is_disabled(incident, name):
+            spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
+    return {name: of_resource for name, of_resource in spans.items() if of_resource}
+
+
+def _apply(spans: list[Span], change: _Change) -> None:
+    current = spans[-1] if spans and spans[-1].lasts else None
+    if current is not None:
+        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < START_UNDER_WAY):
+            return
+        spans[-1] = current._replace(end_us=min(change.time_us, END_OF_TIME - 1))
+        if current.what == REMOVED and change.time_us - current.begin_us <= ROUNDING:
+            spans.pop()  # a resource that moves into a group is deleted and added in one change
+    if change.what is not None:
+        spans.append(
+            Span(min(change.time_us, END_OF_TIME - 1), END_OF_TIME, change.what, change.source, change.is_exact)
+        )
+
+
+def _logged(incident: Incident) -> Iterator[_Change]:
+    """Yield the changes of the configuration that the logs show."""
+    events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
+    for event in distinct_events(events):
+        if event.time_us is not None and event.resource:
+            is_stop = (event.value or "").lower() == "stopped"
+            what = REMOVED if event.kind == "resource-deleted" else DISABLED if is_stop else None
+            source, names = Source(event.file, event.line), primitives_in(incident, event.resource)
+            if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
+                names += _added_with(incident).get(event.resource, ())
+            yield from (_Change(event.time_us, name, what, source) for name in names)
+
+
+@per_incident
+def _added_with(incident: Incident) -> dict[str | None, list[str]]:
+    """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
+    members: dict[str | None, list[str]] = {}
+    current: dict[str, list[str]] = {}
+    for event in sorted(events_of(incident, "parent-added", "resource-added"), key=lambda each: (each.file, each.line)):
+        if event.kind == "parent-added":
+            members[event.resource] = current[event.file] = []
+        elif "/cib/" in event.text:
+            current.pop(event.file, None)
+        else:
+            current.get(event.file, []).append(event.resource or "")
+    return members
+
+
+def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
+    """Yield what the statuses show; only a scheduler input after another of its DC shows when something changed."""
+    known, lost = set(names), vanished(incident)
+    inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
+    prompt = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
+    for status in statuses(incident):
+        shown = shown_resources(status)
+        known |= shown.keys()
+        time_us = END_OF_TIME if status.time_us is None else status.time_us
+        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.file in prompt)
+        for name, instances in shown.items():
+            if all(instance.orphaned for instance in instances):
+                yield change._replace(resource=name, what=REMOVED)
+            elif any(instance.disabled for instance in instances):
+                yield change._replace(resource=name, what=DISABLED)
+            elif status.is_cib or any(instance.runs for instance in instances):
+                yield change._replace(resource=name)
+        if _lists_all(status):
+            yield from (change._replace(resource=name, what=REMOVED) for name in known - shown.keys() - lost.keys())
+
+
+@per_incident
+def vanished(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
+    """Return the resources that nobody deleted, but that an older version of the configuration lacks, which is in use.
+
+    Each has the last version with it, and that in use.  Any change, a deletion too, raises the epoch (Pacemaker Explained).
+    """
+    whole = [
+        (status, revision)
+        for status in statuses(incident)
+        if _lists_all(status) and (revision := status.snapshot.revision)
+    ]
+    last_with = {
+        name: (instances, revision) for status, revision in whole for name, instances in shown_resources(status).items()
+    }
+    return {
+        name: (revision, whole[-1][1])
+        for name, (instances, revision) in last_with.items()
+        if revision.epoch > whole[-1][1].epoch and not any(each.orphaned or each.disabled for each in instances)
+    }
+
+
+def _lists_all(status: ClusterStatus) -> bool:
+    """Say whether a status has every resource that is configured: a part of a CIB has no DC."""
+    return status.is_cib and status.snapshot.cluster.dc is not None and status.time_us is not None

@@ -1,0 +1,193 @@
+"""The nodes and resources when the files end: the last status with what the history knows beyond it, and who is down."""
+
+from collections.abc import Iterator, Mapping
+from itertools import combinations
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.lookups import configurations, node_list
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.disabled_periods import REMOVED
+from ha_report.incident.history.last_state import absence_of, cluster_nodes, is_down_now, is_node_up
+from ha_report.incident.history.model import AWAY, RUNS, Membership, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import ClusterStatus, statuses
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import NodeState, ResourceState, base_name
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
+from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.tolerances import ONE_GATHERING
+
+_PING = "ping"  # a host outside the cluster that Heartbeat watches
+
+
+def last_status(incident: Incident) -> ClusterStatus | None:
+    """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one.
+
+    Of the sides of a split cluster, it is the one with quorum.
+    """
+    shown = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
+    printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
+    dated = [status for status in printed if status.time_us is not None]
+    if dated and dated[-1].snapshot.cluster.quorum is False:
+        return next((status for status in reversed(dated) if _is_quorate_side(status, dated[-1])), dated[-1])
+    return (dated or printed or shown)[-1] if shown else None
+
+
+def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
+    """Say whether a status has quorum, is of the same time as the last one, and has no member in common with it."""
+    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_GATHERING:
+        return False
+    return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
+
+
+def listed_nodes(incident: Incident) -> list[NodeState]:
+    """Return the nodes with their last state."""
+    status, history = last_status(incident), history_of(incident)
+    if status is not None and status.snapshot.nodes:
+        return [_updated(incident, node, status) for node in status.snapshot.nodes]
+    watched = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
+    logged = [
+        NodeState(name, "offline" if periods[-1].state in AWAY else "online", ("DC",) * (name == incident.cluster.dc))
+        for name, periods in sorted(history.nodes.items())
+        if periods[-1].state != Membership.UNKNOWN
+    ]
+    configured = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    unseen = [node for node in configured if node.name not in {seen.name for seen in logged}]
+    return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in watched)]
+
+
+def _updated(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
+    """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
+    periods = history_of(incident).nodes.get(node.name)
+    if not periods or not periods[-1].is_exact or (periods[-1].begin_us or 0) <= status.order_us:
+        return node
+    is_away, was_away = periods[-1].state in AWAY, "offline" in (node.state or "")
+    if is_away == was_away or periods[-1].state in (Membership.UNCLEAN, Membership.STARTING, Membership.UNKNOWN):
+        return node
+    return node._replace(state="offline" if is_away else "online")
+
+
+def listed_resources(incident: Incident, agents: Mapping[str, str]) -> list[ResourceState]:
+    """Return a row for each instance that runs, and one for each resource that does not."""
+    status, history = last_status(incident), history_of(incident)
+    shown = status.snapshot.resources if status is not None else []
+    since_us = status.order_us if status is not None and shown else 0
+    configured = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
+    rows = grouped(shown or configured, lambda instance: base_name(instance.id))
+    later = {result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us}
+    for name in sorted(later - rows.keys()):
+        if history.unwanted_now(name) != REMOVED:
+            rows[name] = [ResourceState(name, agents.get(name))]
+    updated = {name: list(_rows(incident, name, known, since_us)) for name, known in rows.items()}
+    if updated == rows and later <= {base_name(instance.id) for instance in shown}:
+        return shown or configured  # in the order of the status
+    return [row for of_resource in updated.values() for row in of_resource]
+
+
+def _rows(incident: Incident, name: str, known: list[ResourceState], since_us: int) -> Iterator[ResourceState]:
+    """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
+    last = history_of(incident).last(name)
+    kept = [row for row in known if row.runs and _still_holds(last.get(row.node or ""), since_us)]
+    added = [
+        known[0]._replace(
+            id=name, node=node or None, role=period.role, failed=period.state not in RUNS or None, blocked=None
+        )
+        for node, period in sorted(last.items())
+        if period.role and node not in {row.node or "" for row in kept}
+    ]
+    if not added and kept == [row for row in known if row.runs] and (known[0].role or known[0].failed or not last):
+        yield from known
+    elif kept or added:
+        yield from (*kept, *added)
+    else:
+        role = "Stopped" if is_down_now(incident, name) else None
+        yield known[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
+
+
+def _still_holds(period: ResourcePeriod | None, since_us: int) -> bool:
+    """Say whether nothing has changed on a node since the status that shows a resource there."""
+    if period is None or (period.begin_us or 0) <= since_us:
+        return True
+    return period.state == State.POSSIBLY_RUNNING and period.cause != PeriodCause.LOST_NODE and period.role is None
+
+
+class NodeOutage(NamedTuple):
+    """A node that is not an active member when the files end."""
+
+    name: str
+    is_known: bool  # False: other nodes lost it, and it may still run
+    since_us: int | None
+
+
+class Members(NamedTuple):
+    """The nodes of the cluster when the files end."""
+
+    total: int
+    online: int  # known to be up
+    down: tuple[NodeOutage, ...] = ()
+    standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
+    sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
+    is_counted: bool = True  # False: there may be more nodes than the logs name
+
+    @property
+    def is_split(self) -> bool:
+        """Whether parts of the cluster are up, but do not see each other."""
+        return bool(self.sides)
+
+
+@per_incident
+def members_of(incident: Incident) -> Members:
+    """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
+    status = last_status(incident)
+    has_list = status is not None and bool(status.snapshot.nodes)
+    names = [node.name for node in incident.nodes] if has_list else cluster_nodes(incident)
+    up = [name for name in names if is_node_up(incident, name)]
+    down = [_outage(incident, name) for name in names if name not in up and absence_of(incident, name)]
+    logged = 0 if has_list else _logged_members(incident)
+    online = max(len(up), logged)
+    listed = 0 if has_list else len(node_list(incident))
+    is_listed = bool(logged or listed) or any(known.nodes for known in configurations(incident))
+    modes = {node.name: (node.state or "").lower() for node in incident.nodes}
+    return Members(
+        total=max(len(names), listed, online + len(down)),
+        online=online,
+        down=tuple(down),
+        standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
+        sides=_sides(incident),
+        is_counted=has_list or (is_listed and not _lost_unnamed(incident)),
+    )
+
+
+def _lost_unnamed(incident: Incident) -> bool:
+    """Say whether a node is away that the logs know only by its id."""
+    return any(left.back_us is None and left.node not in history_of(incident).nodes for left in departures(incident))
+
+
+def _outage(incident: Incident, name: str) -> NodeOutage:
+    first = absence_of(incident, name)[0]
+    return NodeOutage(name, is_node_up(incident, name) is False, first.begin_us if first.is_exact else None)
+
+
+def _logged_members(incident: Incident) -> int:
+    """Return the size of the last membership that a node logged which is still up; 0 if there is none."""
+    for event in reversed(events_of(incident, "membership", "node-state")):
+        if event.kind == "node-state" and event.value in ("lost", "dead"):
+            break  # it is older than the loss
+        if event.kind == "membership" and "Members[" in event.text and is_node_up(incident, event.writer or ""):
+            return len((event.value or "").split())
+    return 0
+
+
+def _sides(incident: Incident) -> tuple[tuple[str, ...], ...]:
+    """Return the parts of the cluster that are up and still apart; none if it is whole."""
+    for partition in partitions(incident):
+        names = [name for side in partition.sides for name in side]
+        lasts = partition.end_us is None and any(absence_of(incident, name) for name in names)
+        if lasts and all(is_node_up(incident, name) for name in names):
+            return partition.sides
+    for view, other in combinations(last_views(incident), 2):
+        if view.contradicts(other) and other.contradicts(view):
+            return view.members, other.members
+    return tuple((view.node,) for view in separate_memberships(incident) or ())

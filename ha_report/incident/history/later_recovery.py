@@ -1,0 +1,96 @@
+"""Whether a message that proves no outage by itself is past: the cluster recovered after it, or was still being set up."""
+
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.event_lookups import cluster_events, events_of
+from ha_report.incident.history.last_state import has_outage
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event, OcfRc, Source, base_name
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.tolerances import LAST_LINES, TRANSITION_ANSWERS
+from ha_report.times import microseconds
+
+
+class _Recoveries(NamedTuple):
+    """The last signs that the cluster works, by resource; None stands for any resource."""
+
+    times_us: dict[str | None, int]
+    lines: dict[tuple[str | None, str], int]  # by resource and file
+    all_well_us: int  # whatever was logged before is over
+
+
+def is_overtaken(incident: Incident, source: Source, time_us: int | None, resource: str | None = None) -> bool:
+    """Say whether the cluster worked on after a line.
+
+    It started or promoted the line's resource (without one, any), ended a transition minutes later, or shows nothing down.
+    """
+    last, name = _recoveries(incident), resource and base_name(resource)
+    if last.lines.get((name, source.file), 0) > source.line:
+        return True
+    return time_us is not None and max(last.times_us.get(name, 0), last.all_well_us) > time_us
+
+
+def has_worked(incident: Incident) -> bool:
+    """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
+    last = _recoveries(incident)
+    first_us = next((event.time_us for event in cluster_events(incident)), None)
+    return None in last.times_us or last.all_well_us > (first_us or 0)
+
+
+def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
+    """Say whether the cluster worked on after the first line that a finding quotes."""
+    time_us = None if finding.time is None else microseconds(finding.time)
+    return any(is_overtaken(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1])
+
+
+def is_node_accounted_for(incident: Incident, event: Event) -> bool:
+    """Say whether the other node that a message is about came back after it, or was shut down on request."""
+    nodes = history_of(incident).nodes
+    if event.time_us is None:
+        return False
+    if is_about_unnamed_dc(event):
+        ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
+        return any(abs((end.begin_us or 0) - event.time_us) <= LAST_LINES for end in ends)
+    periods = nodes.get(event.node or "") if event.node != event.writer else None
+    if not periods:
+        return False
+    last = periods[-1]
+    return last.state == Membership.SHUT_DOWN or (
+        last.state == Membership.ONLINE and (last.begin_us or 0) > event.time_us
+    )
+
+
+def is_about_unnamed_dc(event: Event) -> bool:
+    """Say whether a node reports that the DC is gone, without its name; the event then has the name of its writer."""
+    return event.kind == "dc-dead" and event.node in (None, event.writer)
+
+
+@per_incident
+def _recoveries(incident: Incident) -> _Recoveries:
+    well = [event.time_us - TRANSITION_ANSWERS for event in events_of(incident, "transition-ended") if event.time_us]
+    if not has_outage(incident):
+        well += [snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us]
+    last = _Recoveries({}, {}, max(well, default=0))
+    for event in events_of(incident, "operation-result", "action-requested"):
+        is_done = event.kind == "operation-result"
+        if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_done):
+            for name in (base_name(event.resource), *([None] if is_done else [])):
+                last.times_us[name] = max(last.times_us.get(name, 0), event.time_us or 0)
+                last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
+    return last
+
+
+def end_of_set_up(incident: Incident) -> int | None:
+    """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
+    empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
+    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None) if empty else None
+    return first.begin_us if first is not None and empty[0] <= first.begin_us else None
+
+
+def is_of_set_up(time_us: int | None, end_us: int | None) -> bool:
+    """Say whether a time is before the end of a set-up."""
+    return time_us is not None and end_us is not None and time_us <= end_us

@@ -1,0 +1,127 @@
+"""Settings that are on or off over time, such as standby and maintenance mode: when they were switched, and by which line."""
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from ha_report.incident.changes.model import DELETED, SETTING, Change
+from ha_report.incident.changes.revisions import saved_configurations
+from ha_report.incident.cluster_config.lookups import TRUE, properties_of, property_source
+from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.model import NodePeriod
+from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, last_of, within
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.tolerances import CLOCKS, NEW_MEMBERSHIP
+
+
+class SwitchObservation(NamedTuple):
+    """What a line or a status shows of a switch."""
+
+    is_on: bool
+    time: Bounds  # when it was switched; a status shows only by when
+    source: Source | None
+    is_change: bool = False  # it shows that the switch was the other way before
+    how: str | None = None
+
+
+class TimeOn(NamedTuple):
+    """A time in which a switch was on."""
+
+    begin: Bounds
+    end: Bounds | None
+    sources: tuple[Source, ...]
+    how: str | None = None
+
+
+def seen(time_us: int | None, source: Source | None, *, is_on: bool, how: str | None = None) -> SwitchObservation:
+    """Return what a status shows."""
+    return SwitchObservation(is_on, Bounds(None, time_us), source, how=how)
+
+
+def of_change(change: Change, *, is_on: bool) -> SwitchObservation:
+    """Return what a change of the configuration shows."""
+    time = at(change.time_us) if change.since_us is None else within(change.since_us, change.time_us)
+    return SwitchObservation(is_on, time, next(iter(change.sources), None), is_change=True)
+
+
+def times_on(readings: Iterable[SwitchObservation]) -> list[TimeOn]:
+    """Return when a switch was on.  A status just after a change can be older than it."""
+    found: list[TimeOn] = []
+    last: SwitchObservation | None = None
+    for reading in sorted(
+        readings, key=lambda each: (each.time.latest_us or END_OF_TIME, each.time.earliest_us is None)
+    ):
+        is_on = bool(found) and found[-1].end is None
+        if last and reading.is_on != is_on and _is_stale(reading, last):
+            continue
+        time = within(last_of(reading.time.earliest_us, last and last.time.latest_us), reading.time.latest_us)
+        sources = (reading.source,) if reading.source else ()
+        if reading.is_on and not is_on:
+            found.append(TimeOn(time, None, sources, reading.how))
+        elif is_on and not reading.is_on:
+            found[-1] = found[-1]._replace(end=time, sources=(*found[-1].sources, *sources))
+        elif last is None and reading.is_change:
+            found.append(TimeOn(UNKNOWN_TIME, time, sources))
+        last = reading
+    return found
+
+
+def _is_stale(reading: SwitchObservation, last: SwitchObservation) -> bool:
+    is_status, was_logged = reading.time.earliest_us is None, last.time.earliest_us is not None
+    return is_status and was_logged and (reading.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCKS
+
+
+@per_incident
+def configuration_changes(incident: Incident) -> tuple[list[Change], int | None]:
+    """Return the changes of the configuration, and when it got its first resources."""
+    if not events_of(incident, "cib-diff") and len(saved_configurations(incident)) <= 1:
+        return [], None
+    from ha_report.incident.changes.configuration import followed  # noqa: PLC0415 - a paste needs none of it
+
+    return followed(incident)
+
+
+@per_incident
+def changes_of_setting(incident: Incident, *names: str) -> dict[str, list[Change]]:
+    """Return the changes of a setting, which is named as in the crm shell, by the node or resource that has it."""
+    changes = (
+        change for change in configuration_changes(incident)[0] if change.kind == SETTING and change.name in names
+    )
+    return grouped(changes, lambda change: change.subject)
+
+
+def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:
+    """Yield what changes show of a switch that is on with one of the values of `on`."""
+    for change in changes:
+        was_on, is_on = (
+            (value or "").lower() in on for value in (change.before, None if change.effect == DELETED else change.after)
+        )
+        yield of_change(change, is_on=is_on)._replace(is_change=was_on != is_on)
+
+
+@per_incident
+def cluster_maintenance(incident: Incident) -> list[TimeOn]:
+    """Return when the whole cluster was in maintenance mode."""
+    readings = list(switched(changes_of_setting(incident, "property maintenance-mode").get("", ())))
+    if properties := properties_of(incident):
+        is_on = properties.get("maintenance-mode", "").lower() in TRUE
+        is_known = any(reading.is_on == is_on for reading in readings[-1:])
+        source = property_source(incident, "maintenance-mode")
+        readings += [] if is_known else [seen(incident.window_us[1], source, is_on=is_on)]
+    return times_on(readings)
+
+
+def was_in_maintenance(incident: Incident, time_us: int) -> bool:
+    """Say whether the cluster was surely in maintenance mode at a time."""
+    return any(
+        (span.begin.latest_us or 0) <= time_us and (span.end is None or time_us <= (span.end.earliest_us or 0))
+        for span in cluster_maintenance(incident)
+    )
+
+
+def has_left_running(incident: Incident, shutdown: NodePeriod) -> bool:
+    """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
+    time_us = shutdown.begin_us or 0
+    said = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCKS, "left-running")
+    return bool(said) or was_in_maintenance(incident, time_us)

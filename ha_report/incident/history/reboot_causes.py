@@ -1,0 +1,321 @@
+"""How the boot before each boot ended: on request, by fencing, by the watchdog, by a panic, or without a word.
+
+Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most of its disks or a healthy cluster, and its
+`set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
+"""
+
+import re
+from collections.abc import Iterator
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import sbd_settings
+from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_form import clause_of
+from ha_report.incident.lines.timestamps import DAY_S, clock_of
+from ha_report.incident.model.core import Event, Evidence, Source
+from ha_report.incident.model.node_system import Panic
+from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
+from ha_report.incident.nodes.departures import Departure, departures
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    DUMP_SAVED,
+    EARLIEST_JOIN,
+    LAST_LINES,
+    LONGEST_SHUTDOWN,
+    LONGEST_TOKEN,
+    ROUNDING,
+    SHUTDOWN_ANNOUNCED,
+    SHUTDOWN_AT_ONCE,
+    SHUTDOWN_SCHEDULED,
+)
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_LINES_BEFORE = 200
+_SHUT_DOWN = when_used(
+    r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
+)
+_REBOOTS = when_used(
+    r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
+)
+_STOPS_CLUSTER = when_used(
+    r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
+    r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
+)
+_OF_CRON = when_used(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
+_BETWEEN_COMMANDS = when_used(r"[;&|]+ *|\b(?:sudo|then) +")
+_JOB = when_used(
+    r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
+)
+_ANNOUNCES = when_used(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
+_OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
+_LOGIN = when_used(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
+_REQUESTERS = {
+    "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
+    "guest-shutdown": Phrase("its hypervisor requested it through the guest agent"),
+    "request received": Phrase("its hypervisor requested it"),
+    "reboot-required": Phrase("unattended-upgrades requested it after an upgrade"),
+}
+_OF_SBD = {
+    "disk": when_used(
+        r"Opening device \S+ failed|Short IO|Unable to read|No longer found a valid header|Cancelling IO request|read failed"
+        r"|Servant (?:for )?/\S+ (?:is )?outdated|Majority of devices lost"
+    ),
+    "quorum": when_used(r"Quorum lost(?!: Ignore)|requires both nodes present|qdevice is distrusted"),
+    "corosync": when_used(r"Cluster connection terminated|cluster health check: UNHEALTHY|Servant cluster is outdated"),
+    "Pacemaker": when_used(r"(?:pcmk|Pacemaker) health check: UNHEALTHY|(?:Servant pcmk is|Pacemaker state) outdated"),
+    "reset": when_used(r"Rebooting system|No liveness for"),
+    "message": when_used(r"Received command (?:reset|off|crashdump) from"),
+}
+
+
+class ShutdownKind(Enum):
+    """How a machine went down."""
+
+    REQUEST = "request"
+    FENCING = "fencing"
+    WATCHDOG = "watchdog"
+    PANIC = "panic"
+    ABRUPT = "abrupt"  # its log just ends
+    UNKNOWN = "unknown"  # no log has its last lines
+
+
+class Request(NamedTuple):
+    """A shutdown of a machine, or only of its cluster."""
+
+    time_us: int
+    is_reboot: bool
+    sources: tuple[Source | Event, ...]
+    reason: str | None = None  # a clause on who asked for it
+    login: str | None = None  # a sentence on who was there, if no line shows who asked
+    job: str | None = None  # the unit that asked, or was running
+    of_machine: bool = True
+
+
+class BootEnd(NamedTuple):
+    """The end of the boot before `boot`."""
+
+    boot: Boot
+    how: ShutdownKind
+    departure: Departure | None  # as which the other nodes saw it
+    sources: tuple[Source | Event, ...] = ()
+    request: Request | None = None
+    panic: Panic | None = None
+    lacked: tuple[str, ...] = ()  # what sbd missed: "disk", "quorum", "corosync", "Pacemaker"
+    is_stated: bool = True  # False: it follows from the last lines, but none says so
+
+    @property
+    def time_us(self) -> int:
+        """When the shutdown began, or the machine was last heard of."""
+        return self.request.time_us if self.request else self.boot.last_us or self.boot.time_us
+
+
+@per_incident
+def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
+    """Return for each boot how the one before it ended."""
+    if not boots_by_node(incident):
+        return {}
+    seen = {boot: each for each in departures(incident) if (boot := boot_after(incident, each))}
+    return {boot: _end(incident, boot, seen.get(boot)) for boots in boots_by_node(incident).values() for boot in boots}
+
+
+def boot_after(incident: Incident, departure: Departure) -> Boot | None:
+    """Return the first boot of a node that left, if its cluster has not started in between."""
+    starts = written_by(incident, departure.node, ("stack-started",))
+    joined = between(starts, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
+    since_us = max([departure.time_us - LONGEST_TOKEN, departure.since_us, *(start.time_us or 0 for start in joined)])
+    boot = next_boot(incident, departure.node, since_us)
+    if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
+        return None
+    return None if between(starts, departure.time_us, boot.time_us - CLOCKS) else boot
+
+
+def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
+    """Return how the machine of a node that left went down, if it has booted since."""
+    boot = boot_after(incident, departure)
+    return boot_ends(incident)[boot] if boot else None
+
+
+def _end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
+    last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
+    end = BootEnd(
+        boot, ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN, departure, last
+    )
+    said = _last_words_of_sbd(incident, boot)
+    panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
+    if panic and not ("sysrq" in panic.reason and said.keys() & {"reset", "message"}):  # sbd can crash the kernel
+        return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
+    if "message" in said:
+        return end._replace(how=ShutdownKind.FENCING, sources=(said["message"],))
+    if lacked := _lacked_by_sbd(incident, boot, said):
+        return end._replace(
+            how=ShutdownKind.WATCHDOG, sources=tuple(said.values()), lacked=lacked, is_stated="reset" in said
+        )
+    request = _request_before(incident, boot)
+    if (fencing := _fencing_alive(incident, boot, departure)) and not (request and _has_shut_down(boot)):
+        return end._replace(how=ShutdownKind.FENCING, sources=fencing.results[:1])
+    return end._replace(how=ShutdownKind.REQUEST, sources=request.sources, request=request) if request else end
+
+
+def _is_end_logged(incident: Incident, boot: Boot) -> bool:
+    """Say whether a journal of the machine has the last entry that the list of boots gives."""
+    own = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
+    journals = (file for file in own if "journal" in file.path or file.path.endswith("boot_ends.txt"))
+    last_us = boot.last_us or 0
+    return any((file.first_time_us or 0) - ROUNDING <= last_us <= (file.last_time_us or 0) for file in journals)
+
+
+def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
+    """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
+    later = next_boot(incident, node, down_us + LONGEST_TOKEN)
+    until_us = min(down_us + DUMP_SAVED, (later.last_us or END_OF_TIME) - LAST_LINES if later else END_OF_TIME)
+    panics = system_of(incident, node).panics
+    return next((row for row in panics if alive_us - LAST_LINES <= (row.saved_us or 0) <= until_us), None)
+
+
+def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
+    """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
+    if departure is None:  # it had not joined, and was fenced as unseen
+        near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
+        asked = (each for each in near if each.request and each.request.time_us < boot.time_us)
+        return next((each for each in asked if each.node == boot.node and each.done and not each.by_hand), None)
+    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCKS:
+        return None
+    during = fencings_while_away(
+        incident,
+        max(departure.time_us - LONGEST_TOKEN, departure.since_us),
+        departure.back_us or boot.time_us + LONGEST_TOKEN,
+    )
+    done = (each for each in during if each.node == boot.node and each.done and not each.by_hand)
+    return next((each for each in done if each.end_us >= (boot.last_us or 0) - LAST_LINES), None)
+
+
+@per_incident
+def _of_sbd(incident: Incident, node: str) -> list[Event]:
+    return [event for event in incident.event_rows if event.program == "sbd" and event.writer == node]
+
+
+def _last_words_of_sbd(incident: Incident, boot: Boot) -> dict[str, Event]:
+    """Return sbd's first line on each trouble, of those that it still reported in the last minute of the log."""
+    events = between(_of_sbd(incident, boot.node), boot.previous_us, boot.time_us - 1)
+    recent = between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LAST_LINES, boot.time_us)
+    said = {name: each for name, regex in _OF_SBD.items() for each in reversed(recent) if regex.search(each.text)}
+    if "disk" in said:  # the cluster may have been unhealthy for long, which sbd reports once
+        earlier = between(events, (said["disk"].time_us or 0) - DUMP_SAVED, (said["disk"].time_us or 0) - 1)
+        if alone := [each for each in earlier if _OF_SBD["quorum"].search(each.text)]:
+            said.setdefault("quorum", alone[-1])
+        if said.keys() == {"disk"} and any(_OF_SBD["disk"].search(each.text) for each in earlier):
+            return {}  # it had lived without the disk
+    return said
+
+
+def _lacked_by_sbd(incident: Incident, boot: Boot, said: dict[str, Event]) -> tuple[str, ...]:
+    """Return what made sbd stop feeding the watchdog; nothing if it had no reason to."""
+    of_cluster = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in said)[:1]
+    if "disk" in said:
+        survives = said.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
+        return () if survives or _has_shut_down(boot) else ("disk", *of_cluster)
+    if "reset" in said:
+        return of_cluster or ("",)
+    settings = sbd_settings(incident, boot.node)
+    is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
+    return of_cluster if is_diskless and not _has_shut_down(boot) else ()
+
+
+def _has_shut_down(boot: Boot) -> Source | None:
+    return next((Source(line.file, line.line) for line in boot.tail if _SHUT_DOWN.search(line.text)), None)
+
+
+def _request_before(incident: Incident, boot: Boot) -> Request | None:
+    since_us = max(boot.previous_us, (boot.last_us - LONGEST_SHUTDOWN) if boot.last_us else 0)
+    request = shutdown_between(incident, boot.node, since_us, boot.time_us)
+    line = _has_shut_down(boot)
+    if request is None and line and boot.last_us:
+        is_reboot = any("eboot" in each.text for each in boot.tail[-20:])
+        return with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)))
+    return request
+
+
+def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> Request | None:
+    """Return the last shutdown of a machine that began in a period, with who asked for it."""
+    stops = between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
+    if not stops:
+        return None
+    request = Request(stops[-1].time_us or 0, "reboot" in (stops[-1].value or ""), (stops[-1],))
+    return with_requester(incident, node, request)
+
+
+def with_requester(incident: Incident, node: str, request: Request) -> Request:
+    """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
+    boots = boots_by_node(incident).get(node, ())
+    booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
+    lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if request.of_machine else _STOPS_CLUSTER
+    found = [*_requests(incident, node, booted_us, request.time_us, pattern)]
+    for time_us, line in lines:
+        if (job := _OF_CRON.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
+            reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
+            found.append((time_us, reason, Source(line.file, line.line)))
+    if found:
+        _, reason, source = max(found, key=lambda each: each[0])
+        return request._replace(reason=reason, sources=(source, *request.sources))
+    return _with_bystander(incident, request, lines)
+
+
+def _with_bystander(incident: Incident, request: Request, lines: list[tuple[int, Evidence]]) -> Request:
+    """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
+    for place, (time_us, line) in reversed([*enumerate(lines)]):
+        fields, source = incident.fields_of(line.text), Source(line.file, line.line)
+        program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
+        if is_near and request.of_machine and _ANNOUNCES.search(fields.message) and not program.startswith(_OF_SYSTEM):
+            reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
+            is_unit = any(f"Starting {program}.service" in each.text for _, each in lines)
+            return request._replace(
+                reason=reason, sources=(source, *request.sources), job=f"{program}.service" if is_unit else None
+            )
+        job = _JOB.search(line.text)
+        if job and not any(
+            re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", each.text)
+            for _, each in lines[place:]
+        ):
+            sentence = Phrase("The job {unit} was running at that time.", unit=job[1])
+            return request._replace(login=sentence, sources=(*request.sources, source), job=job[1])
+        if login := _LOGIN.search(line.text):
+            sentence = Phrase("{user} had logged in from {address} within the last minute.", **login.groupdict())
+            return request._replace(login=sentence, sources=(*request.sources, source))
+    return request
+
+
+def _lines_before(incident: Incident, request: Request, booted_us: int) -> Iterator[tuple[int, Evidence]]:
+    """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
+    stop = request.sources[0]
+    lines = incident.quotes.stretch(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
+    dated = [(second, line) for line in lines if (second := clock_of(line.text)) is not None]
+    for second, line in dated:
+        time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
+        is_own = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
+        if time_us >= max(request.time_us - SHUTDOWN_AT_ONCE, booted_us) and is_own:
+            yield time_us, line
+
+
+def _requests(
+    incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
+) -> Iterator[tuple[int, Phrase, Source]]:
+    """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
+    since_us = max(booted_us, time_us - SHUTDOWN_SCHEDULED)
+    for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
+        at = event.time_us or 0
+        if pattern is _REBOOTS and (at >= time_us - SHUTDOWN_AT_ONCE or event.value == "reboot-required"):
+            yield at, _REQUESTERS[event.value or ""], Source(event.file, event.line)
+    for row in system_of(incident, node).sudo_commands:
+        match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None
+        if match and (
+            (row.time_us or 0) >= time_us - SHUTDOWN_AT_ONCE
+            or (match.groupdict().get("timed") and " -c" not in row.command)
+        ):
+            command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
+            yield row.time_us or 0, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -1,0 +1,185 @@
+"""What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
+from ha_report.incident.history.degraded_and_flapping import flapping_services
+from ha_report.incident.history.disabled_periods import REMOVED
+from ha_report.incident.history.final_status import last_status, members_of
+from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
+from ha_report.incident.history.log_times import OF_CONTROLLER
+from ha_report.incident.history.model import Membership, NodePeriod
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.run_intervals import next_start
+from ha_report.incident.history.statuses import statuses
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event, FailCount, FailedOperation, base_name
+from ha_report.incident.model.node_system import UnitFile
+from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.node_lookups import unit_of
+from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_CATCHES_UP
+from ha_report.times import microseconds
+
+_NO_COUNT = ("0", "(unset)", "(null)")
+_LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
+
+
+def may_still_run(incident: Incident, failure: Failure) -> bool:
+    """Say whether nothing has settled the state of a resource on a node since it failed there."""
+    places = whereabouts(incident, failure.resource)
+    return failure.node not in (*places.running, *places.stopped)
+
+
+def is_forgotten(incident: Incident, failure: Failure) -> bool:
+    """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
+    if history_of(incident).unwanted_now(failure.resource) == REMOVED:
+        return True
+    if (last := failure.operations[-1].time) is None:
+        return False
+    since_us, cleared = microseconds(last), _last_clean_ups(incident, failure.resource)
+    if any(cleared.get((failure.node, operation), 0) >= since_us for operation in (None, failure.operation)):
+        return True
+    if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
+        return True
+    listed_us, listed = _last_records(incident, failure.node)
+    return listed_us > since_us + STATUS_CATCHES_UP and failure.resource not in listed
+
+
+@per_incident
+def _last_fenced_us(incident: Incident, node: str | None) -> int:
+    """Return when a node was last fenced; 0 if it never was."""
+    return max((fencing.end_us for fencing in fencings(incident) if fencing.done and fencing.node == node), default=0)
+
+
+@per_incident
+def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], int]:
+    """Return when the failures of a resource were last cleared, by node and operation; None stands for all operations."""
+    return {
+        (event.node, event.operation) if event.kind == "fail-count" else (event.writer, None): event.time_us
+        for event in events_about(incident, [resource], "resource-cleaned", "fail-count")
+        if event.time_us and (event.kind == "resource-cleaned" or event.value in _NO_COUNT)
+    }
+
+
+@per_incident
+def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
+    """Return the time of the last status in XML, and what it has as failed on a node; people shorten a status in text."""
+    status = next((each for each in reversed(statuses(incident)) if each.snapshot.format == "crm_mon-xml"), None)
+    is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
+    if status is None or status.time_us is None or not is_whole:
+        return 0, frozenset()
+    files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - STATUS_CATCHES_UP}
+    failed = [each for each in incident.failed_operations if any(source.file in files for source in each.sources)]
+    records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
+    return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
+
+
+def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | None:
+    """Return by when failures were over: their resource runs, has started on each of their nodes, and they are forgotten."""
+    starts = [
+        next_start(incident, failure.resource, failure.node, microseconds(last))
+        if (last := failure.operations[-1].time) and is_forgotten(incident, failure)
+        else None
+        for failure in failures
+        if whereabouts(incident, failure.resource).runs
+    ]
+    is_settled = all(starts) and not any(may_still_run(incident, failure) for failure in failures)
+    is_settled = is_settled and failures[0].resource not in _flapping(incident)
+    return max((start.begin_us or 0 for start in starts if start), default=None) if is_settled else None
+
+
+@per_incident
+def _flapping(incident: Incident) -> frozenset[str]:
+    return frozenset(service.name for service in flapping_services(incident))
+
+
+def membership_after(incident: Incident, node: str | None, time_us: int | None) -> NodePeriod | None:
+    """Return the membership in which a node ends, if it began after a time or a later status shows it.
+
+    It counts only in a whole cluster: a node that cannot reach the others is a member of its own, without quorum.
+    """
+    members, status = members_of(incident), last_status(incident)
+    has_quorum = status is not None and status.snapshot.cluster.quorum is True
+    if members.is_split or members.down or (members.online <= 1 and not has_quorum):
+        return None
+    periods = history_of(incident).nodes.get(node or "")
+    if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
+        return None
+    is_shown = status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_CATCHES_UP
+    return periods[-1] if is_shown or (periods[-1].begin_us or 0) > time_us else None
+
+
+def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
+    """Say whether a node has joined the cluster anew since a time, so that nothing waits for it any longer."""
+    member = membership_after(incident, node, time_us)
+    return member is not None and (member.begin_us or 0) > (time_us or 0)
+
+
+def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
+    """Return when a node that is away at the end was a member again, after the first boot since a time."""
+    boot = next_boot(incident, node, time_us) if node and time_us and absence_of(incident, node) else None
+    periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
+    left_us = max((period.begin_us or 0 for period in periods if period.state in _LEFT), default=0)
+    begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
+    return next((begin_us for begin_us in begins if boot and boot.time_us < begin_us < left_us), None)
+
+
+class Outside(NamedTuple):
+    """A machine that is up, and has not started Pacemaker since it booted."""
+
+    boot: Boot | None  # None: it is older than the logs
+    disabled: tuple[UnitFile, ...]  # the units that keep the cluster from starting at boot
+    is_known: bool  # whether the units are enabled
+    is_refused: bool  # sbd does not start until the node's slot is cleared
+
+
+@per_incident
+def outside_cluster(incident: Incident, node: str) -> Outside | None:
+    """Return why a node is outside the cluster at the end, if its machine is known to be up."""
+    boot = next(reversed(boots_by_node(incident).get(node, ())), None)
+    if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
+        return None
+    own = written_by(incident, node, ("stack-started", "stack-stopped", *OF_CONTROLLER))
+    if any(event.program != "corosync" for event in between(own, boot.time_us if boot else 0, END_OF_TIME)):
+        return None
+    corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
+    off = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
+    disabled = off if pacemaker in off else tuple(unit for unit in off if unit.state == "masked")
+    if not (_is_seen_outside(incident, boot) if boot else disabled and len(absence_of(incident, node)) == 1):
+        return None
+    return Outside(
+        boot, disabled, pacemaker is not None, bool(held_slots(incident).get(node) and sbd_refuses(incident, node))
+    )
+
+
+def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
+    """Say whether a machine still ran, without being a member, when it was gathered or a status was taken."""
+    if has_stopped_cluster(incident, boot.node):
+        return True
+    status, periods = last_status(incident), history_of(incident).nodes.get(boot.node, ())
+    is_shown = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
+    is_last = bool(periods) and periods[-1].state == Membership.BOOTED
+    is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
+    return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
+
+
+@per_incident
+def starts_under_way(incident: Incident) -> list[tuple[Event, int]]:
+    """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
+    status = last_status(incident)
+    pending = {(base_name(row.id), row.node) for row in incident.resources if row.role == "Starting"}
+    if not pending or status is None or status.time_us is None:
+        return []
+    events = distinct_events(events_of(incident, "action-requested", "operation-requested", "operation-result"))
+    last = {
+        (base_name(each.resource or ""), each.node or each.writer): each for each in events if each.operation == "start"
+    }
+    return [
+        (event, status.time_us - event.time_us)
+        for place, event in last.items()
+        if place in pending and event.kind != "operation-result" and event.time_us
+    ]

@@ -1,0 +1,144 @@
+"""Where each resource ran and when, when it ran nowhere, and when it ran on two nodes at once."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from itertools import groupby, pairwise
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.model import ANY_NODE, RUNS, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.partitions import Partition
+from ha_report.incident.tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.times import utc
+
+
+class Stay(NamedTuple):
+    """A time that a resource spent on a node in one role."""
+
+    resource: str
+    node: str
+    role: str  # "Started", "Promoted", "Unpromoted"
+    begin_us: int
+    end_us: int | None  # None: it still ran there when the files end
+    source: Source  # the line that shows its begin
+    first: ResourcePeriod
+    after: ResourcePeriod | None  # the period that ended it
+
+    @property
+    def begin(self) -> datetime | None:
+        """Return when it began."""
+        return utc(self.begin_us)
+
+    @property
+    def end(self) -> datetime | None:
+        """Return when it ended; None if it had not."""
+        return utc(self.end_us)
+
+    @property
+    def has_exact_end(self) -> bool:
+        """Whether a line shows when it ended."""
+        return self.after is not None and self.after.is_exact
+
+
+@per_incident
+def placement(incident: Incident) -> tuple[Stay, ...]:
+    """Return where resources ran, in order of time."""
+    stays = (stay for of_resource in _stays(incident).values() for stay in of_resource)
+    return tuple(sorted(stays, key=lambda stay: (stay.begin_us, stay.resource, stay.node)))
+
+
+def stays_of(incident: Incident, resource: str) -> list[Stay]:
+    """Return where a resource ran, in order of time."""
+    return _stays(incident).get(resource, [])
+
+
+@per_incident
+def _stays(incident: Incident) -> dict[str, list[Stay]]:
+    return {
+        name: sorted(
+            (stay for node, periods in places.items() if node != ANY_NODE for stay in _on_node(periods)),
+            key=lambda stay: stay.begin_us,
+        )
+        for name, places in history_of(incident).periods.items()
+    }
+
+
+def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[Stay]:
+    """Yield the stays on one node; a failure does not end a stay, but the stop after it does."""
+    runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
+    for run, following in zip(runs, [*runs[1:], None], strict=True):
+        first, after = run[0], following[0] if following else None
+        if first.role and first.begin_us is not None and first.source is not None:
+            end_us = None if after is None else run[-1].end_us or run[-1].confirmed_us or first.begin_us
+            yield Stay(first.resource, first.node, first.role, first.begin_us, end_us, first.source, first, after)
+
+
+def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> ResourcePeriod | None:
+    """Return the first period after `time_us` that began with a successful start on `node`."""
+    starts = _starts(incident, resource, node)
+    first = bisect_right(starts, time_us, key=lambda period: period.begin_us or 0)
+    return starts[first] if first < len(starts) else None
+
+
+@per_incident
+def _starts(incident: Incident, resource: str, node: str | None) -> list[ResourcePeriod]:
+    periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
+    return [period for period in periods if period.operation == "start" and period.state in RUNS and period.begin_us]
+
+
+def moves(incident: Incident, resource: str) -> list[tuple[Stay, Stay]]:
+    """Return the stays before and after each move of a resource; a clone does not move."""
+    stays = [] if resource in multi_node_resources(incident) else stays_of(incident, resource)
+    return [
+        (before, after)
+        for before, after in pairwise(stays)
+        if before.node != after.node and before.end_us is not None and before.end_us <= after.begin_us
+    ]
+
+
+@per_incident
+def doubles(incident: Incident) -> tuple[tuple[Stay, Stay], ...]:
+    """Return pairs of stays of one service on two nodes at once, in order of the later one; clones are left out."""
+    many = multi_node_resources(incident)
+    served = [stays for name, stays in _stays(incident).items() if name not in many and serves(incident, name)]
+    return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_begin_of_double))
+
+
+def _begin_of_double(pair: tuple[Stay, Stay]) -> int:
+    return pair[1].begin_us
+
+
+def _overlapping(stays: list[Stay]) -> Iterator[tuple[Stay, Stay]]:
+    """Yield the pairs of `stays` in which the second began elsewhere before the first had ended, by exact times."""
+    open_stays: list[Stay] = []
+    for stay in stays:
+        open_stays = [earlier for earlier in open_stays if (earlier.end_us or END_OF_TIME) > stay.begin_us]
+        if stay.first.is_exact:
+            yield from ((earlier, stay) for earlier in open_stays if earlier.node != stay.node)
+        if stay.after is None or stay.has_exact_end:
+            open_stays.append(stay)
+
+
+def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[Stay, Stay], ...]:
+    """Return what ran on both sides of a partition."""
+    pairs = doubles(incident)
+    first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_begin_of_double)
+    return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_begin_of_double)]
+
+
+def doubtful_periods(incident: Incident) -> Iterator[ResourcePeriod]:
+    """Yield the times after a failed operation in which a resource possibly ran, without those settled at once."""
+    for places in history_of(incident).periods.values():
+        for periods in places.values():
+            for period, after in zip(periods, [*periods[1:], None], strict=True):
+                is_doubt = (
+                    period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE and period.is_exact
+                )
+                length_us = (period.end_us or 0) - (period.begin_us or 0)
+                if is_doubt and (after is None or (after.is_exact and length_us > STOP_AFTER_FAILURE)):
+                    yield period

@@ -1,0 +1,288 @@
+"""When a resource may have run without a line in the files.
+
+A start is in the log of its node and in that of the DC.  A node that is away starts nothing.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from itertools import pairwise
+from operator import itemgetter
+
+from ha_report.incident.cluster_config.lookups import multi_node_resources
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    TimeIndex,
+    between,
+    events_about,
+    events_of,
+    results_of,
+    time_or_end,
+    written_by,
+)
+from ha_report.incident.history.absences import absence_at, absences_of, is_view_of_minority
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.history.log_times import joined
+from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, ResourcePeriod, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import ClusterStatus, recorded_operation_times, statuses
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event, base_name
+from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.tolerances import COLLECTION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
+
+Time = tuple[int, int]
+
+_ONLY_ON_DC = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
+# In these states of the controller its node is the DC, or none is.
+_IN_CHARGE = ("S_ELECTION", "S_INTEGRATION", "S_FINALIZE_JOIN", "S_POLICY_ENGINE", "S_TRANSITION_ENGINE", "S_IDLE")
+_OPERATIONS = ("operation-requested", "operation-started", "operation-result")
+
+
+def is_witnessed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+    """Say whether the files would show a start of a resource on any node in a time."""
+    return unwatched_until(incident, resource, begin_us, end_us) is None
+
+
+def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+    """Return until when, within a time, a resource may have been started on a node unseen; None if not at all."""
+    ends = []
+    for node in _at_times_blind(incident):
+        limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
+        for first_us, last_us in _blind_times(incident, node).touching(begin_us, limit_us):
+            is_lost = last_us < limit_us and _away(incident, node).touches(last_us, last_us)  # it needed no way back
+            if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
+                absence = absence_at(incident, node, last_us) if is_lost else None
+                ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
+    return None if not ends or _is_one_recovery(incident, resource, begin_us, end_us) else max(ends)
+
+
+def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
+    """Return in order when, within a time, a resource that ran on a node may have been stopped and started unseen."""
+    splits = _apart_without_log(incident, node).touching(begin_us, end_us)
+    apart = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
+    if not apart and node not in _at_times_blind(incident):
+        return []
+    cib = _last_cib(incident)
+    action = cib.snapshot.last_actions.get((resource, node)) if cib else None
+    if action and action.operation != "stop":
+        end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
+    blind = joined([*_blind_times(incident, node).touching(begin_us, end_us), *apart])
+    times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in blind)
+    return [time for time in times if time[1] - time[0] > ROUND_TRIP]
+
+
+def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+    """Return until when, within a time between two known runs, a resource may have run; None if not at all.
+
+    It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
+    """
+    ends = [unwatched_until(incident, resource, begin_us, end_us)]
+    if ends[0] is not None:  # what was started unseen runs until it is stopped
+        ends += (stop.begin_us for stop in _stops_of_unseen(incident, resource).touching(ends[0], end_us))
+    ends += (period.end_us or end_us for period in _unanswered(incident, resource).touching(begin_us, end_us))
+    if resource in multi_node_resources(incident):
+        ends += (_unknown_until(incident, resource, node, begin_us, end_us) for node in cluster_nodes(incident))
+    return max((min(each, end_us) for each in ends if each is not None), default=None)
+
+
+@per_incident
+def _stops_of_unseen(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+    """Return the periods that began with a stop on a node where the resource was not known to run."""
+    stops = (
+        period
+        for own in history_of(incident).periods.get(resource, {}).values()
+        for before, period in zip([None, *own], own, strict=False)
+        if period.operation == "stop" and (before is None or before.state not in MAY_RUN)
+    )
+    return TimeIndex(stops, lambda period: (period.begin_us or 0, period.begin_us or 0))
+
+
+@per_incident
+def _unanswered(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+    """Return the periods that began with a start of which no result is known."""
+    periods = (period for own in history_of(incident).periods.get(resource, {}).values() for period in own)
+    asked = (
+        period
+        for period in periods
+        if period.state == State.POSSIBLY_RUNNING and period.is_exact and not (period.cause or period.operation)
+    )
+    return TimeIndex(asked, lambda period: (period.begin_us or 0, period.begin_us or 0))
+
+
+def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
+    """Return until when nothing shows the state of a clone's instance on a node, if that is so at `begin_us`."""
+    history = history_of(incident)
+    periods = history.periods.get(resource, {}).get(node, ())
+    place = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
+    if (place and periods[place - 1].state != State.UNKNOWN) or _away(incident, node).touches(begin_us, begin_us):
+        return None
+    known = next((periods[each] for each in range(place, len(periods)) if periods[each].state != State.UNKNOWN), None)
+    if known is None:
+        return end_us
+    would_show_stop = not _blind_times(incident, node).touches(begin_us, known.begin_us or end_us)
+    was_stopped = known.operation == "start" or (known.state in DOES_NOT_RUN and known.operation != "stop")
+    if known.state == State.POSSIBLY_RUNNING:
+        return known.end_us or end_us
+    return None if was_stopped and would_show_stop else known.begin_us or end_us
+
+
+def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> int:
+    """Return when a resource last stopped on a node by the last CIB, unless its history was erased after `begin_us`."""
+    cib = _last_cib(incident)
+    if cib is None or (resource, node) not in cib.snapshot.last_actions:
+        return END_OF_TIME
+    if action := cib.snapshot.last_actions[resource, node]:
+        return action.time_us + ROUNDING if action.operation == "stop" else END_OF_TIME
+    was_cleaned = between(events_about(incident, [resource], "resource-cleaned"), begin_us, END_OF_TIME)
+    return END_OF_TIME if was_cleaned or _away(incident, node).touches(begin_us, END_OF_TIME) else 0
+
+
+@per_incident
+def _last_cib(incident: Incident) -> ClusterStatus | None:
+    """Return the last CIB, unless it is a scheduler input that a status or a log has overtaken."""
+    shown = statuses(incident)
+    cib = next((status for status in reversed(shown) if status.is_cib), None)
+    if cib is None or cib.snapshot.input_name is None:
+        return cib
+    later = between(events_of(incident, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
+    return cib if not later and shown[-1].order_us - cib.order_us <= ROUND_TRIP else None
+
+
+def _is_one_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+    """Say whether a node ran one operation after the other throughout a time, up to the start of the resource."""
+    busy = _busy_times(incident, resource).touching(begin_us, end_us)
+    return any(first_us - ROUND_TRIP <= begin_us and end_us <= last_us for first_us, last_us in busy)
+
+
+@per_incident
+def _busy_times(incident: Incident, resource: str) -> TimeIndex[Time]:
+    """Return for each start or promotion of a resource since when its node had been at work."""
+    found: list[Time] = []
+    for result in results_of(incident, resource):
+        if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
+            found += (
+                (first_us, time_us) for first_us, _ in _at_work(incident, result.writer).touching(time_us, time_us)
+            )
+    return TimeIndex(found, lambda time: time)
+
+
+@per_incident
+def _at_work(incident: Incident, node: str) -> TimeIndex[Time]:
+    return TimeIndex(joined(_operations(incident, node), ROUND_TRIP), lambda time: time)
+
+
+def _operations(incident: Incident, node: str) -> Iterator[Time]:
+    """Yield when a node started, stopped, promoted or demoted something."""
+    requested: dict[tuple[str | None, str | None], int] = {}
+    for event in between(written_by(incident, node, _OPERATIONS), 0, END_OF_TIME - 1):
+        key, time_us = (base_name(event.resource or ""), event.operation), event.time_us or 0
+        if event.operation in ("monitor", "probe"):
+            continue
+        if event.kind == "operation-result":
+            yield requested.pop(key, time_us), time_us
+        else:
+            requested[key] = time_us
+
+
+@per_incident
+def _at_times_blind(incident: Incident) -> list[str]:
+    """Return the nodes of which the logs miss a part of the time of the files."""
+    begin_us, end_us = incident.window_us
+    end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(incident)[-1:])])
+    return [node for node in cluster_nodes(incident) if _blind_times(incident, node).touches(begin_us or 0, end_us)]
+
+
+@per_incident
+def _full_nodes(incident: Incident) -> list[str]:
+    """Return the nodes that run a controller, which also logs the operations of remote nodes."""
+    return [node for node in cluster_nodes(incident) if node not in remote_nodes(incident)]
+
+
+@per_incident
+def _blind_times(incident: Incident, node: str) -> TimeIndex[Time]:
+    """Return the times in which no log would show a start on a node."""
+    if node in remote_nodes(incident):  # any node can hold its connection
+        hosts = (
+            time for host in _full_nodes(incident) for time in _blind_times(incident, host).touching(0, END_OF_TIME)
+        )
+        return TimeIndex(joined(hosts), lambda time: time)
+    away = _away(incident, node).touching(0, END_OF_TIME)
+    watched = joined([(0, 0), *_logged(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)])
+    apart = (
+        (absence.noticed_us or 0, (absence.end and absence.end.latest_us) or END_OF_TIME)
+        for absence in absences_of(incident, node)
+        if is_view_of_minority(incident, absence)
+    )
+    blind = [*((before[1], after[0]) for before, after in pairwise(watched)), *apart]
+    splits = _apart_without_log(incident, node).touching(0, END_OF_TIME)
+    blind += (time for time in splits if not _away(incident, node).touches(time[0], time[0]))  # one of two equal sides
+    return TimeIndex(joined(blind), lambda time: time)
+
+
+@per_incident
+def _apart_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
+    """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
+    history = history_of(incident)
+    times = (
+        (period.begin_us, period.end_us or END_OF_TIME)
+        for period in history.nodes.get(node, ())
+        if period.state == Membership.CUT_OFF and period.begin_us and not history.times.covers(node, period.begin_us)
+    )
+    return TimeIndex(times, lambda time: time)
+
+
+@per_incident
+def _away(incident: Incident, node: str) -> TimeIndex[Time]:
+    times = (
+        (absence.begin.latest_us or END_OF_TIME, absence.end.earliest_us or 0 if absence.end else END_OF_TIME)
+        for absence in absences_of(incident, node)
+        if not is_view_of_minority(incident, absence)
+    )
+    return TimeIndex((time for time in times if time[0] <= time[1]), lambda time: time)
+
+
+@per_incident
+def _logged(incident: Incident, node: str) -> list[Time]:
+    """Return the times of a node's own log.  An idle node writes nothing, so one that came with its status has no end."""
+    spans = history_of(incident).times.spans_of(node)
+    times = [(first_us - COLLECTION, last_us + COLLECTION) for first_us, last_us in spans]
+    status_files = {snapshot.file for snapshot in incident.snapshots}
+    if times and any(file.node == node and file.path in status_files for file in incident.inputs):
+        times[-1] = times[-1][0], END_OF_TIME
+    return joined(times)
+
+
+@per_incident
+def _with_logged_dc(incident: Incident) -> list[Time]:
+    """Return the times in which the DC was a node whose log is there."""
+    found: list[Time] = []
+    for node in _full_nodes(incident):
+        logged = TimeIndex(_logged(incident, node), lambda time: time)
+        for begin_us, end_us in _in_charge(incident, node):
+            found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.touching(begin_us, end_us))
+    return joined(found, ROUND_TRIP)
+
+
+def _in_charge(incident: Incident, node: str) -> Iterator[Time]:
+    """Yield when a node was the DC by its own log, or took part in an election."""
+    events = between(written_by(incident, node, ("controller-state", "dc-set", *_ONLY_ON_DC)), 0, END_OF_TIME - 1)
+    changes = [(time_or_end(event), _shows_charge(event)) for event in events]
+    changes += (
+        ((absence.noticed_us if absence.observers else absence.begin.earliest_us) or END_OF_TIME, False)
+        for absence in absences_of(incident, node)
+    )
+    was_already = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
+    since_us = 0 if was_already else None
+    for time_us, is_in_charge in sorted(changes, key=itemgetter(0)):
+        if is_in_charge and since_us is None:
+            since_us = time_us
+        elif not is_in_charge and since_us is not None:
+            yield since_us, time_us
+            since_us = None
+    yield from () if since_us is None else [(since_us, END_OF_TIME)]
+
+
+def _shows_charge(event: Event) -> bool:
+    if event.kind == "dc-set":
+        return event.node == event.writer
+    return event.kind != "controller-state" or event.value in _IN_CHARGE

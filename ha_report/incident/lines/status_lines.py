@@ -1,0 +1,44 @@
+"""Finds the lines of the last status output that show something, as proof."""
+
+from collections.abc import Callable, Sequence
+
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Evidence, NodeState, Snapshot, Source, has_name
+from ha_report.incident.nodes.fence_devices import fence_devices
+
+
+def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
+    """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
+    printed = [snapshot for snapshot in incident.snapshots if snapshot.format != "cib"]
+    return _last_lines(incident, printed, name, lambda text: all(word in text for word in words))[:1]
+
+
+def lines_marking(incident: Incident, name: str, *marks: str) -> tuple[Evidence, ...]:
+    """Return the lines with `name` and any of `marks`, of the last status of any format that has such lines."""
+    return _last_lines(incident, incident.snapshots, name, lambda text: any(mark in text for mark in marks))
+
+
+def _last_lines(
+    incident: Incident, snapshots: Sequence[Snapshot], name: str, fits: Callable[[str], bool]
+) -> tuple[Evidence, ...]:
+    of_node = name in incident.strangers or any(node.name == name for node in incident.nodes)
+    for snapshot in reversed(snapshots):
+        lines = (line for line in incident.quotes.around(Source(snapshot.file, 1), 0, 400) if fits(line.text))
+        if found := tuple(line for line in lines if not name or has_name(line.text, name, of_node=of_node)):
+            return found
+    return ()
+
+
+def warning_of_pcs(incident: Incident) -> tuple[Evidence, ...]:
+    """Return the line in which pcs warns that fencing is on without a device; nothing if there is none.
+
+    Some versions of pcs do not see devices that are members of a group or clone (pcs/status.py).
+    """
+    if fence_devices(incident):
+        return ()
+    return line_of(incident, "", "o stonith devices and stonith-enabled is not false")
+
+
+def unclean_nodes(incident: Incident) -> list[NodeState]:
+    """Return the nodes that the last status shows UNCLEAN."""
+    return [node for node in incident.nodes if "unclean" in (node.state or "").lower()]

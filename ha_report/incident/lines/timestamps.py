@@ -1,0 +1,84 @@
+"""The time at the head of a line of any program, as it is written: without a year or a zone."""
+
+from datetime import timezone
+from functools import lru_cache
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
+from ha_report.incident.troubles.model import Trouble
+from ha_report.times import SECOND, instant
+
+DAY_S = 86400
+_HEAD = 80  # characters
+_DATE_LENGTH = 16  # characters that hold the date of a system log, also after the day of the week
+_CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
+_EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
+_TIME_OF_DAY = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
+_MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
+_DATE = when_used(
+    r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
+)
+
+
+class PartialTimestamp(NamedTuple):
+    """A written time."""
+
+    second: int  # of the day
+    day: tuple[int, int] | None  # month and day
+
+    def is_near(self, other: "PartialTimestamp", before_s: int, after_s: int) -> bool:
+        """Say whether it is at most so long before or after another time."""
+        if self.day and other.day and self.day != other.day:
+            return False
+        return -after_s <= (other.second - self.second + DAY_S // 2) % DAY_S - DAY_S // 2 <= before_s
+
+
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
+def stamp_of(text: str) -> PartialTimestamp | None:
+    """Return the time at the head of a line."""
+    if (found := _CLOCK.search(text, 0, _HEAD)) is None:
+        return stamp_at(int(epoch[1]) * SECOND) if (epoch := _EPOCH.match(text)) else None
+    date = _DATE.search(text, 0, _HEAD)
+    name = date and (date["name"] or date["name_2"])
+    month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
+    day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
+    return PartialTimestamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None)
+
+
+def are_days_apart(one: str, other: str) -> bool:
+    """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
+    if one[:_DATE_LENGTH] == other[:_DATE_LENGTH]:
+        return False
+    first, second = stamp_of(one), stamp_of(other)
+    if not (first and first.day and second and second.day):
+        return False
+    if abs(first.second - second.second) <= DAY_S // 2:
+        return first.day != second.day
+    (_, morning), (_, (month, day)) = sorted([(first.second, first.day), (second.second, second.day)])
+    return morning not in ((month, day + 1), (month % 12 + 1, 1))  # midnight lies between them
+
+
+def stamps_of(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
+    """Return when a trouble happened as its lines write it, or else in the zone of the logs."""
+    texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
+    written = [stamp for text in texts if (stamp := stamp_of(text))]
+    return written or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])
+
+
+def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:
+    """Return how a time is written in a zone."""
+    local = instant(time_us).astimezone(zone)
+    return PartialTimestamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))
+
+
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
+def clock_of(text: str) -> int | None:
+    """Return the second of the day in the header of a line."""
+    found = _TIME_OF_DAY.search(text, 0, 60)
+    return _second_of(found[0]) if found else None
+
+
+@lru_cache(maxsize=2048)  # a busy log has many lines in each second
+def _second_of(clock: str) -> int:
+    return int(clock[:2]) * 3600 + int(clock[3:5]) * 60 + int(clock[6:])

@@ -1,0 +1,1 @@
+"""The data classes that the parsers fill."""

@@ -1,0 +1,148 @@
+"""Tells the clusters in the same files apart, as in a central syslog: nodes of a cluster log the names of each other."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from copy import copy
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from ha_report.incident.canonical_names import first_label
+from ha_report.incident.incident import Readings
+from ha_report.incident.model.core import InputFile
+
+OF_OTHER_CLUSTER = "of another cluster"
+# Lines that name a node as a member, whatever host writes them.
+_OF_MEMBERS = frozenset(
+    {"node-state", "dc-set", "action-requested", "action-failed", "attribute-changed", "online-status"}
+)
+_FEWEST = 2  # nodes of a cluster; one that names only itself may be cut off from any cluster
+
+
+class DetectedCluster(NamedTuple):
+    """One of several clusters in the files."""
+
+    nodes: tuple[str, ...]
+    hosts: frozenset[str]  # its nodes under all their names
+    name: str | None
+
+    def is_called(self, name: str) -> bool:
+        """Say whether `name` is that of the cluster or of one of its nodes."""
+        return name == self.name or name in self.hosts or first_label(name) in map(first_label, self.hosts)
+
+
+def clusters_in(readings: Readings) -> list[DetectedCluster]:
+    """Return the groups of hosts that write logs and name no node of each other, if there are several."""
+    pairs = {(event.writer, event.node) for event in readings.events}
+    writers = {writer for writer, _ in pairs if writer}
+    if len(writers) < _FEWEST:
+        return []
+    statuses = [[node.name for node in snapshot.nodes] for snapshot in readings.snapshots]
+    groups = [hosts for hosts in _joined([*pairs, *statuses]) if len(hosts) >= _FEWEST and hosts & writers]
+    if len(groups) < _FEWEST:
+        return []
+    members = {event.node for event in readings.events if event.kind in _OF_MEMBERS}.union(*statuses)
+    names = {snapshot.nodes[0].name: snapshot.cluster.name for snapshot in readings.snapshots if snapshot.nodes}
+    clusters = [
+        DetectedCluster(
+            tuple(sorted(hosts & members)), frozenset(hosts), next(filter(None, map(names.get, sorted(hosts))), None)
+        )
+        for hosts in groups
+    ]
+    clusters = [cluster for cluster in clusters if len(set(map(first_label, cluster.nodes))) >= _FEWEST]
+    return sorted(clusters, key=lambda cluster: cluster.nodes) if len(clusters) >= _FEWEST else []
+
+
+def _joined(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
+    """Yield the hosts of groups that are connected by common hosts."""
+    neighbours: dict[str, set[str]] = defaultdict(set)
+    for group in groups:
+        hosts = [name for host in group if host for name in (host, first_label(host))]
+        for host in hosts:
+            neighbours[host].add(hosts[0])
+            neighbours[hosts[0]].add(host)
+    while neighbours:
+        found, waiting = set(), [next(iter(neighbours))]
+        while waiting:
+            found.add(host := waiting.pop())
+            waiting += neighbours.pop(host, ())
+        yield found
+
+
+def readings_by_cluster(readings: Readings, clusters: list[DetectedCluster]) -> list[Readings]:
+    """Return for each cluster the rows that are certainly its own."""
+    owners = _Owners(readings, clusters)
+    parts = [
+        Readings(paths=readings.paths, places=readings.places, programs=readings.programs, fields_of=readings.fields_of)
+        for _ in clusters
+    ]
+    for name, rows in owners.rows().items():
+        for owner, row in rows:
+            if owner is not None:
+                getattr(parts[owner], name).append(copy(row) if name in ("snapshots", "inputs") else row)
+    return parts
+
+
+def without_others(readings: Readings, clusters: list[DetectedCluster], chosen: DetectedCluster) -> Readings:
+    """Return the rows that are of no other cluster than the chosen one: a storage server's lines stay, for example."""
+    owners, kept = _Owners(readings, clusters), (None, clusters.index(chosen))
+    rows = owners.rows()
+    inputs = [_as_listed(entry, owner in kept, owners.of_host(entry.node) in kept) for owner, entry in rows["inputs"]]
+    others = {entry.path for entry in inputs if entry.skipped == OF_OTHER_CLUSTER}
+    own = {name: [row for owner, row in owned if owner in kept] for name, owned in rows.items()}
+    return replace(
+        readings,
+        inputs=inputs,
+        events=own["events"],
+        records=own["records"],
+        snapshots=own["snapshots"],
+        facts=own["facts"],
+        cibs={path: cib for path, cib in readings.cibs.items() if path not in others},
+        counters={path: counter for path, counter in readings.counters.items() if path not in others},
+        other_hosts=sorted(host for cluster in clusters if cluster is not chosen for host in cluster.hosts),
+    )
+
+
+def _as_listed(entry: InputFile, is_used: bool, has_own_node: bool) -> InputFile:
+    if not is_used:
+        return InputFile(entry.path, bytes=entry.bytes, lines=entry.lines, skipped=OF_OTHER_CLUSTER)
+    return entry if has_own_node else replace(entry, node=None)
+
+
+class _Owners:
+    """Knows the number of the cluster that a row is of; None for one of no known cluster, or of several."""
+
+    def __init__(self, readings: Readings, clusters: list[DetectedCluster]) -> None:
+        self._readings = readings
+        self._hosts = {host: number for number, cluster in enumerate(clusters) for host in cluster.hosts}
+
+    def of_host(self, *hosts: str | None) -> int | None:
+        return next((self._hosts[host] for host in hosts if host in self._hosts), None)
+
+    def rows(self) -> Mapping[str, list[tuple[int | None, Any]]]:
+        """Return the rows with their owners, by the fields of Readings."""
+        readings = self._readings
+        events = [(self.of_host(event.writer, event.node), event) for event in readings.events]
+        snapshots = [(self.of_host(*(node.name for node in status.nodes)), status) for status in readings.snapshots]
+        in_files: dict[str, set[int | None]] = defaultdict(set)
+        for owner, event in events:
+            in_files[event.file].add(owner)
+        for owner, status in snapshots:
+            in_files[status.file].add(owner)
+        files = {
+            entry.path: _only(in_files[entry.path]) if in_files[entry.path] - {None} else self.of_host(entry.node)
+            for entry in readings.inputs
+        }
+        lines = {(event.file, event.line): owner for owner, event in events}
+        return {
+            "events": events,
+            "snapshots": [(files.get(status.file) if owner is None else owner, status) for owner, status in snapshots],
+            "records": [
+                (lines.get(record.source, files.get(record.source.file)), record) for record in readings.records
+            ],
+            "facts": [(files.get(facts.file), facts) for facts in readings.facts],
+            "inputs": [(files[entry.path], entry) for entry in readings.inputs],
+        }
+
+
+def _only(owners: set[int | None]) -> int | None:
+    return next(iter(owners)) if len(owners) == 1 else None

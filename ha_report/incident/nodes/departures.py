@@ -1,0 +1,387 @@
+"""Nodes that left the cluster: shut down, cut off, fenced, or lost without a shutdown.
+
+Before a shutdown there is a request, and the node logs that it stops.  A node that was cut off keeps logging, and loses
+the other nodes.  A node that crashed logs nothing more.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    between,
+    distinct_events,
+    events_of,
+    logged_about,
+    logged_by,
+    time_or_end,
+    written_by,
+)
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.boots import next_boot, without_pacemaker_since
+from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
+from ha_report.incident.nodes.membership_changes import (
+    GONE,
+    THERE,
+    changes_in,
+    changes_of_members,
+    label_of,
+    node_names,
+    second_losses,
+)
+from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes, states_of_remote
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.tolerances import (
+    CLOCKS,
+    DEADTIME,
+    FENCING_RESULT,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    ROUNDING,
+    SHUTDOWN_ESCALATION,
+)
+
+_WITH_OWN_PEERS = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
+_TO_FENCE = ("fencing-scheduled", "fencing-requested")
+_PROOFS = ("link-lost", "token-lost", *_TO_FENCE)  # the weaker proofs, in the order in which they are quoted
+_NODE_ID = when_used(r"\bnodeid=([1-9]\d*)")
+
+
+class Departure(NamedTuple):
+    """A node that left the cluster."""
+
+    node: str
+    time_us: int
+    kind: str  # "shutdown", "cut off", "fenced", "lost"; "left": it is not known whether it was shut down
+    reports: tuple[Event, ...]  # of other nodes, that it left
+    proof: tuple[Event, ...]  # of the kind
+    back_us: int | None  # when it was seen again
+    since_us: int = 0  # when it had last returned; what is older belongs to an earlier absence
+
+
+class _Going(NamedTuple):
+    reports: list[Event]
+    since_us: int
+    back_us: int | None
+
+
+@per_incident
+def departures(incident: Incident) -> tuple[Departure, ...]:
+    """Return the nodes that left the cluster, in order of time."""
+    found = (_departure(incident, *going) for going in _goings(incident))
+    return tuple(sorted(found, key=lambda departure: departure.time_us))
+
+
+def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
+    """Return the successful fencings of a node that was lost."""
+    during = fencings_while_away(incident, departure.time_us, departure.back_us) if departure.kind == "lost" else ()
+    return [fencing for fencing in during if fencing.done and fencing.node == departure.node]
+
+
+def tells_loss_of_node(incident: Incident, finding: Finding) -> bool:
+    """Say whether a finding quotes that a node was fenced, or left without a shutdown."""
+    lines = (*finding.evidence, *(line for part in finding.parts for line in part.proof))
+    return not _lines_of_losses(incident).isdisjoint((line.file, line.line) for line in lines)
+
+
+@per_incident
+def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
+    lost = [event for each in departures(incident) if each.kind not in ("shutdown", "left") for event in each.reports]
+    fenced = [event for fencing in fencings(incident) if fencing.done for event in fencing.results]
+    return {(event.file, event.line) for event in (*lost, *fenced)}
+
+
+def _goings(incident: Incident) -> Iterator[_Going]:
+    """Yield the reports on each departure, between the times at which the node joined before and after."""
+    by_node: dict[str, list[Event]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
+    reported = _reported_states(incident)
+    for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
+        if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
+            by_node[event.node].append(event)
+    for node, events in by_node.items():
+        states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
+        yield from _goings_of(incident, states)
+
+
+def _goings_of(incident: Incident, states: list[Event]) -> Iterator[_Going]:
+    reports: list[Event] = []
+    since_us, is_away = 0, True
+    for event in states:
+        time_us = event.time_us or 0
+        if event.value in GONE and "previous=unknown" in event.text:
+            is_away = True  # it was fenced before it had joined
+        elif event.value in GONE and not _is_of_one_daemon(incident, event, states):
+            if reports and _is_another(incident, reports, event):
+                yield _Going(reports, since_us, None)
+                reports, since_us = [], (reports[-1].time_us or 0) + 1
+            reports.append(event)
+        elif event.value in THERE and reports and _is_back(incident, reports, event):
+            yield _Going(reports, since_us, time_us)
+            reports, since_us, is_away = [], time_us, False
+        elif event.value in THERE and is_away and not reports:
+            since_us, is_away = time_us, False
+    if reports:
+        yield _Going(reports, since_us, None)
+
+
+def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
+    """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
+    time_us = event.time_us or 0
+    is_of_daemon = event.program in _WITH_OWN_PEERS  # it names a peer only when that has started
+    if time_us - (reports[-1].time_us or 0) >= (ROUNDING if is_of_daemon else ROUNDING + 1):
+        return True
+    ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
+    changes = [
+        {state for node_id, state in changes_in(each) if node_id in ids}
+        for each in logged_by(incident, event.writer, time_us - CLOCKS, time_us, "membership")
+    ]
+    later = between(_reported_states(incident), time_us, time_us + ROUNDING)
+    is_last = not any(
+        each.node == event.node and each.value in GONE and all(each.writer != known.writer for known in reports)
+        for each in later
+    )
+    return {"member", "lost"} in changes and is_last
+
+
+@per_incident
+def _reported_states(incident: Incident) -> list[Event]:
+    events = events_of(incident, "node-state")
+    return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
+
+
+def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) -> bool:
+    """Say whether only one daemon of a node was gone for a moment: each of these calls a node lost if its own peer exits."""
+    if report.program not in _WITH_OWN_PEERS:
+        return False
+    time_us = report.time_us or 0
+    if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
+        return False
+    near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
+    is_alone = all(event.program == report.program for event in near if event.value in GONE)
+    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in THERE)
+    return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
+
+
+def _is_another(incident: Incident, reports: list[Event], event: Event) -> bool:
+    """Say whether `event` reports a later departure than `reports`.
+
+    It is much later, or the node had started again, or it had worked on for another node than those that lost it first.
+    """
+    time_us, last_us = event.time_us or 0, reports[-1].time_us or 0
+    if time_us - last_us <= NEW_MEMBERSHIP:
+        return False
+    node, until_us = event.node or "", time_us - NEW_MEMBERSHIP
+    starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
+    has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
+    is_other_view = all(report.writer != event.writer for report in reports)
+    has_worked_on = is_other_view and _has_lost(incident, node, {each.writer for each in reports}, last_us, last_us)
+    return has_restarted or bool(has_worked_on) or time_us - (reports[0].time_us or 0) > SHUTDOWN_ESCALATION
+
+
+def _departure(incident: Incident, events: list[Event], since_us: int, back_us: int | None) -> Departure:
+    node, reported_us = events[0].node or "", events[0].time_us or 0
+    time_us = _down_unnoticed_us(incident, node, since_us, reported_us) or reported_us
+    back_us = None if back_us and back_us >= without_pacemaker_since(incident, node) else back_us
+    left = Departure(node, time_us, "", tuple(events), (), back_us, since_us)
+
+    def departure(kind: str, proof: list[Event]) -> Departure:
+        return left._replace(kind=kind, proof=tuple(proof))
+
+    shutdown = [] if has_lost_connection(events) else _shutdown(incident, left)
+    if shutdown and not _was_fenced_meanwhile(incident, left, shutdown[0].time_us or time_us):
+        return departure("shutdown", shutdown)
+    if _left_remotely(incident, events):
+        return departure("shutdown", events[:1])
+    alive = _alive(incident, left) or _on_other_side(incident, node, time_us, events)
+    if alive and time_us == reported_us:
+        return departure("cut off", alive)
+    if fenced := _fenced_alive(incident, left):
+        return departure("fenced", fenced)
+    proof = _unclean(incident, left, reported_us)
+    return departure("lost" if proof or not _has_left(incident, events) else "left", proof)
+
+
+def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: int) -> int | None:
+    """Return by when a node went down that had started its cluster again before the others missed it."""
+    begin_us = max(since_us, time_us - LONGEST_TOKEN)
+    boot = next_boot(incident, node, begin_us)
+    if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
+        last_us, restart_us = boot.last_us, boot.time_us
+    else:  # it had been a member, so a start of corosync is its second
+        starts = logged_by(incident, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
+        restart_us = next((each.time_us or 0 for each in starts if "Corosync Cluster " in each.text), 0)
+        own = between(written_by(incident, node), since_us, restart_us - ROUNDING)
+        if not own or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
+            return None
+        last_us = own[-1].time_us or 0
+    if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
+        return None
+    states = between(events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
+    states = [each for each in states if each.value in GONE or (each.time_us or 0) > last_us + ROUNDING]
+    if time_us - last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
+        return None
+    signs = between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
+    return next((each.time_us for each in signs if each.node in (node, None)), restart_us - ROUNDING)
+
+
+def _has_left(incident: Incident, events: list[Event]) -> bool:
+    """Say whether corosync reports only that a member left, as it does when a node is shut down."""
+    time_us = events[0].time_us or 0
+    near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
+    writers = {event.writer for event in events}
+    return any(event.writer in writers and " left: " in (event.reason or "") for event in near)
+
+
+def _shutdown(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove a shutdown of the node since it last started.
+
+    A node that restarts at once can log its start, in whole seconds, before the others log that it left.
+    """
+    node, time_us = left.node, left.time_us
+    starts = logged_by(incident, node, time_us - SHUTDOWN_ESCALATION, time_us - ROUNDING, "stack-started")
+    begin = max([time_us - SHUTDOWN_ESCALATION, left.since_us - ROUNDING, *(start.time_us or 0 for start in starts)])
+    restarts = logged_by(incident, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
+    down_us = min([time_us + DEADTIME, *(max(start.time_us or 0, time_us) for start in restarts)])
+    down_us, end = (min(each, left.back_us or each) for each in (down_us, time_us + ONE_MOMENT))
+    if _has_lost(incident, node, {report.writer for report in left.reports}, time_us, time_us):
+        down_us = end = time_us  # it outlived its loss, so a later shutdown is another matter
+    events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
+    events += (
+        event
+        for event in between(events_of(incident, "member-stopping"), begin, end)
+        if node in (label_of(event.value or ""), node_names(incident).get(event.value or ""))
+    )
+    events += logged_about(incident, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
+    events += (
+        event
+        for event in logged_about(incident, node, begin, end, "online-status", "attribute-changed")
+        if event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0"))
+    )
+    return distinct_events(events)
+
+
+def _was_fenced_meanwhile(incident: Incident, left: Departure, begin_us: int) -> bool:
+    """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
+    since_us, until_us = max(begin_us - LOSS_REPORTED, left.since_us), left.time_us + LONGEST_TOKEN
+    return bool(logged_about(incident, left.node, since_us, left.time_us + NEW_MEMBERSHIP, *_TO_FENCE)) and any(
+        fencing.node == left.node and fencing.done and since_us <= fencing.end_us <= until_us
+        for fencing in fencings_while_away(incident, since_us, min(until_us, left.back_us or END_OF_TIME))
+    )
+
+
+def _left_remotely(incident: Incident, events: list[Event]) -> bool:
+    """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
+    is_remote = any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events)
+    if not (is_remote or events[0].node in remote_nodes(incident)) or has_lost_connection(events):
+        return False
+    time_us = events[0].time_us or 0
+    kinds = ("remote-node-lost", "fencing-result", *_TO_FENCE)
+    return not logged_about(incident, events[0].node, time_us - 2 * LOSS_REPORTED, time_us + LOSS_REPORTED, *kinds)
+
+
+def _alive(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove that the node kept running: it lost those that lost it, or came back without a restart."""
+    node, time_us = left.node, left.time_us
+    end = (left.back_us or time_us) + LOSS_REPORTED
+    starts = logged_by(incident, node, time_us + 1, end, "stack-started", "booted")
+    end = min([end, *((start.time_us or 0) - 1 for start in starts)])
+    lost = _has_lost(incident, node, {report.writer for report in left.reports}, time_us, min(end, left.back_us or end))
+    resets = (each.end_us for each in _resets(incident, left) if not each.by_hand)
+    end = min([end, *resets])  # after its boot it is its own DC, too, until it joins
+    returned = [
+        event
+        for event in between(events_of(incident, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
+        if event.node == node or (event.kind == "second-dc" and event.writer == node)
+    ]
+    return distinct_events([*lost, *returned])
+
+
+def _resets(incident: Incident, left: Departure) -> list[Fencing]:
+    """Return the successful fencings of a node since it had last joined, up to its return."""
+    since_us = max(left.since_us + ROUNDING, left.time_us - LONGEST_TOKEN)
+    during = fencings_while_away(incident, since_us, left.back_us)
+    return [each for each in during if each.node == left.node and each.done and each.end_us >= since_us]
+
+
+def _has_lost(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[Event]:
+    """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
+    kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
+    names = node_names(incident)
+    lost: list[Event] = []
+    for event in between(written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)):
+        changes = [(event.node, event.value)] if event.kind == "node-state" else []
+        changes += [(names.get(node_id), state) for node_id, state in changes_in(event)]
+        states = {
+            state for name, state in changes if name != node and (name is None or not others.isdisjoint({name, None}))
+        }
+        is_before = (event.time_us or 0) < time_us - ROUNDING
+        if event.kind == "stack-started" and not is_before:
+            break
+        if is_before and (event.kind == "stack-started" or not states.isdisjoint(THERE)):
+            lost = []
+        elif not states.isdisjoint(GONE):
+            lost.append(event)
+    return lost
+
+
+def _on_other_side(incident: Incident, node: str, time_us: int, reports: list[Event]) -> list[Event]:
+    """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
+    names, strangers = node_names(incident), {None, *(event.writer for event in reports)}
+    return [
+        event
+        for event in between(events_of(incident, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
+        if node in (members := {names.get(each) for each in (event.value or "").split()})
+        and event.writer in members - {node}
+        and members.isdisjoint(strangers)
+    ]
+
+
+def _fenced_alive(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove that the node was a member until it was fenced, or was to be."""
+    node, since_us = left.node, max(left.time_us - LOSS_REPORTED, left.since_us)
+    if logged_about(incident, node, since_us, left.time_us, "remote-node-lost"):
+        return []
+    during = [each for each in fencings_while_away(incident, since_us, left.back_us) if each.node == node]
+    if not any(fencing.done for fencing in during) and (during or events_of(incident, "fencing-result")):
+        return []
+    requests = (each.request for each in _resets(incident, left) if each.end_us <= left.time_us + FENCING_RESULT)
+    pending = [each.line for each in requests if each and each.time_us < since_us]  # from before it joined
+    missed_us = (left.reports[0].time_us or 0) - ONE_MOMENT
+    before = [each.results[0] for each in _resets(incident, left) if each.end_us < missed_us and not each.by_hand]
+    return distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_TO_FENCE)) or pending or before
+
+
+def _unclean(incident: Incident, left: Departure, time_us: int) -> list[Event]:
+    """Return the lines that prove that the node was lost without a shutdown.
+
+    corosync names nodes by their id, and can lose several at once.
+    """
+    node, events = left.node, left.reports
+    near = between(
+        events_of(incident, "node-left-unclean", "token-lost", "remote-node-lost"),
+        time_us - NEW_MEMBERSHIP,
+        time_us + NEW_MEMBERSHIP,
+    )
+    ids = {found[1] for event in events if (found := _NODE_ID.search(event.text))}
+    ids |= {node_id for node_id, name in node_names(incident).items() if name == node} | {node.partition(" ")[2]} - {""}
+    reports = [event for event in near if not ids or not (failed := _failed_ids(event)) or ids & failed]
+    links = [
+        event
+        for event in between(events_of(incident, "link-lost"), max(time_us - LONGEST_TOKEN, left.since_us), time_us)
+        if event.value in ids and event.writer != node
+    ]
+    last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
+    unexpected = logged_about(incident, node, time_us, time_us + LOSS_REPORTED, *_TO_FENCE)
+    return sorted(
+        distinct_events([*reports, *last_links, *unexpected]),
+        key=lambda event: _PROOFS.index(event.kind) if event.kind in _PROOFS else -1,
+    )
+
+
+def _failed_ids(event: Event) -> set[str]:
+    return set(event.text.partition("failed: ")[2].split()) if event.kind == "node-left-unclean" else set()

@@ -1,0 +1,184 @@
+"""What should be the same on all nodes, and is not: packages, paths, accounts, names, routes and settings."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.configuration import VersionFacts
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, routes_to_others
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, rights_of, statuses_of
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.results.finding import Finding
+from ha_report.translation import Phrase
+
+MISSING = Phrase("missing")
+_PRESENT = Phrase("present")
+_CHECKSUM_SHOWN = 8  # digits
+# Each node has its own value, or the value only counts what happens.
+_OWN_SYSCTLS = when_used(
+    r"kernel\.(?:hostname|domainname|random\.|ns_last_pid|pty\.nr|sched_domain|perf_event_max_sample_rate)"
+    r"|fs\.(?:\w+-(?:nr|state)|quota\.)|.*(?:_count|_key|_secret)$"
+)
+_OF_CONTAINERS = ("veth", "vnet", "tap", "tun", "docker", "virbr", "cni", "br-")  # interfaces that come and go
+
+
+class NodeValue(NamedTuple):
+    """What one node has."""
+
+    node: str
+    text: str  # MISSING if it has no such thing
+    source: Source | None
+
+
+class NodeDifference(NamedTuple):
+    """A thing that differs between the nodes whose files show it."""
+
+    kind: str  # a key of KINDS
+    name: str
+    values: tuple[NodeValue, ...]
+    is_relevant: bool = False  # a finding quotes one of its lines
+
+
+KINDS = {
+    "path": Phrase("path"),
+    "content": Phrase("content of a file"),
+    "account": Phrase("account"),
+    "agent": Phrase("agent"),
+    "host name": Phrase("name in /etc/hosts"),
+    "route": Phrase("route"),
+    "interface": Phrase("interface"),
+    "sysctl": Phrase("kernel setting"),
+    "lvm": Phrase("setting in lvm.conf"),
+    "fstab": Phrase("entry in /etc/fstab"),
+    "unit": Phrase("unit"),
+    "unit setting": Phrase("setting of a unit"),
+    "security": Phrase("security module"),
+    "system": Phrase("operating system"),
+    "package": Phrase("package"),
+}
+_Rows = Iterable[tuple[str, str, Source]]  # name, value, line
+
+
+def differences_of(incident: Incident, findings: Sequence[Finding] = ()) -> list[NodeDifference]:
+    """Return the differences between the nodes, first those that the findings rest on."""
+    quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
+    rows = [
+        row._replace(is_relevant=any(value.source in quoted for value in row.values)) for row in _differences(incident)
+    ]
+    return sorted(rows, key=lambda row: not row.is_relevant)
+
+
+@per_incident
+def _differences(incident: Incident) -> list[NodeDifference]:
+    nodes = sorted({file.node for file in incident.facts if file.node})
+    if len(nodes) <= 1:
+        return []
+    found: list[NodeDifference] = []
+    for kind, (read, is_whole) in _READERS.items():
+        tables = {node: _table(node, read(incident, node)) for node in nodes}
+        found += _compared(kind, {node: table for node, table in tables.items() if table}, is_whole=is_whole)
+    return found
+
+
+def _table(node: str, rows: _Rows) -> dict[str, NodeValue]:
+    return {name: NodeValue(node, text, source) for name, text, source in rows}
+
+
+def _compared(kind: str, tables: Mapping[str, Mapping[str, NodeValue]], *, is_whole: bool) -> Iterator[NodeDifference]:
+    """Yield the names whose values differ; only in a whole list does a missing row count."""
+    for name in sorted({name for table in tables.values() for name in table}):
+        values = tuple(
+            table.get(name) or NodeValue(node, MISSING, None)
+            for node, table in tables.items()
+            if is_whole or name in table
+        )
+        if len({value.text for value in values}) > 1:
+            yield NodeDifference(kind, name, values)
+
+
+def _paths(incident: Incident, node: str) -> _Rows:
+    for path, status in statuses_of(incident, node).items():
+        is_made_by_service = is_volatile(path) or (is_log(path) and status.kind == "file")
+        if not is_made_by_service:
+            yield path, (rights_of(status) or _PRESENT) if status.exists else MISSING, status.source
+
+
+def _contents(incident: Incident, node: str) -> _Rows:
+    for path, status in statuses_of(incident, node).items():
+        if status.checksum and has_fixed_content(path):
+            yield path, Phrase("checksum {digits}", digits=status.checksum[:_CHECKSUM_SHOWN]), status.source
+
+
+def _accounts(incident: Incident, node: str) -> _Rows:
+    for account in system_of(incident, node).accounts:
+        number = _PRESENT if account.uid is None else f"uid {account.uid}"
+        yield account.name, number if account.exists else MISSING, account.source
+
+
+def _agents(incident: Incident, node: str) -> _Rows:
+    return ((row.name, _PRESENT if row.installed else MISSING, row.source) for row in system_of(incident, node).agents)
+
+
+def _host_names(incident: Incident, node: str) -> _Rows:
+    """Yield the first address of each name; a node's own name often has an address of the loopback."""
+    nodes = {file.node for file in incident.facts}
+    for entry in reversed(system_of(incident, node).hosts):
+        is_local = (address := ip_of(entry.address)) is None or address.is_loopback
+        for name in entry.names:
+            if not (is_local and name.partition(".")[0] in nodes):
+                yield name, entry.address, entry.source
+
+
+def _routes(incident: Incident, node: str) -> _Rows:
+    network = network_at(incident, node, None)
+    for route in routes_to_others(network) if network and network.is_whole else ():
+        yield route.destination, f"via {route.gateway}" if route.gateway else f"dev {route.interface}", route.source
+
+
+def _interfaces(incident: Incident, node: str) -> _Rows:
+    network = network_at(incident, node, None)
+    for interface in network.interfaces if network and network.is_whole else ():
+        if not interface.name.startswith(_OF_CONTAINERS) and ":" not in interface.name:
+            state = "DOWN" if interface.up is False else "NO-CARRIER" if interface.carrier is False else "UP"
+            text = f"{state} mtu {interface.mtu}" if interface.mtu else state
+            yield bare_name(interface.name), text, interface.source
+
+
+def _sysctls(incident: Incident, node: str) -> _Rows:
+    return (row for row in system_of(incident, node).sysctls if not _OWN_SYSCTLS.match(row.name))
+
+
+def _fstab(incident: Incident, node: str) -> _Rows:
+    """Yield no devices: each node has its own disks."""
+    return (
+        (row.directory, f"{row.type} {','.join(row.options)}", row.source) for row in system_of(incident, node).fstab
+    )
+
+
+def _system(incident: Incident, node: str) -> _Rows:
+    for file in incident.facts:
+        if file.node == node and isinstance(file.facts, VersionFacts):
+            versions = {Phrase("distribution"): file.facts.distribution, Phrase("kernel"): file.facts.kernel}
+            yield from ((name, *version) for name, version in versions.items() if version)
+
+
+# In the order of the table; with each, whether it lists all things of its kind that a node has.
+_READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
+    "path": (_paths, False),
+    "content": (_contents, False),
+    "account": (_accounts, False),
+    "agent": (_agents, False),
+    "host name": (_host_names, True),
+    "route": (_routes, True),
+    "interface": (_interfaces, True),
+    "sysctl": (_sysctls, False),
+    "lvm": (lambda incident, node: system_of(incident, node).lvm_settings, True),
+    "fstab": (_fstab, True),
+    "unit": (lambda incident, node: system_of(incident, node).unit_files, False),
+    "unit setting": (lambda incident, node: system_of(incident, node).unit_settings, False),
+    "security": (lambda incident, node: system_of(incident, node).security_modes, False),
+    "system": (_system, False),
+    "package": (lambda incident, node: system_of(incident, node).packages, True),
+}

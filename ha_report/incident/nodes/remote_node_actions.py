@@ -1,0 +1,80 @@
+"""The DC's lines on the result of an action name the node that passed it on, and not the remote node that ran it.
+
+Source: `process_graph_event()` of daemons/controld/controld_te_events.c, which logs the attribute `on_node` of the result.
+"""
+
+from bisect import bisect_right
+from collections import defaultdict
+
+from ha_report.incident.event_lookups import any_between
+from ha_report.incident.incident import Readings
+from ha_report.incident.model.core import Event, Source, base_name
+from ha_report.incident.tolerances import ONE_MOMENT, ROUNDING
+
+_Action = tuple[str, str | None]  # resource and operation
+_Times = dict[tuple[_Action, str | None], list[int]]  # of lines on an action, by its node
+_OF_RESULTS = ("action-confirmed", "action-failed")
+
+
+def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
+    """Put the remote node into these lines, and into their records.  `ordered` are the events in order of time."""
+    requests = [event for event in ordered if event.kind == "action-requested" and event.resource]
+    remotes = _remote_nodes(readings, requests)
+    if not remotes:
+        return
+    asked, ended = (
+        _times(requests),
+        _times([each for each in ordered if each.kind in ("operation-result", "fail-count")]),
+    )
+    nodes = {
+        Source(event.file, event.line): node
+        for event in ordered
+        if event.kind in _OF_RESULTS and (node := _remote_of(event, remotes, asked, ended))
+    }
+    readings.events = [
+        event._replace(node=nodes.get(Source(event.file, event.line), event.node))
+        if event.kind in _OF_RESULTS
+        else event
+        for event in readings.events
+    ]
+    readings.records = [record._replace(node=nodes.get(record.source, record.node)) for record in readings.records]
+
+
+def _remote_nodes(readings: Readings, requests: list[Event]) -> list[str]:
+    """Return the nodes that are also resources, that a status lists as remote, or whose results another node logs."""
+    names = {event.node for event in requests} & {event.resource for event in requests}
+    names |= {
+        node.name for status in readings.snapshots for node in status.nodes if {"remote", "guest"} & {*node.roles}
+    }
+    members = {event.node for event in readings.events if event.kind in _OF_RESULTS}  # a host may have another name
+    results = (event for event in readings.events if event.kind == "operation-result" and event.writer in members)
+    names |= {event.node for event in results if event.node != event.writer}
+    return sorted(filter(None, names))
+
+
+def _remote_of(result: Event, remotes: list[str], asked: _Times, ended: _Times) -> str | None:
+    """Return the remote node that a result is of: another line has it there, or else only that node was asked last."""
+    action, time_us = _action(result), result.time_us or 0
+    nodes = (result.node, *remotes)
+    shown = [node for node in nodes if any_between(ended[action, node], time_us - ROUNDING, time_us + ROUNDING)]
+    if shown:
+        return None if result.node in shown else shown[0]
+    last = {node: _last_us(asked[action, node], time_us) for node in nodes}
+    remote = max(remotes, key=last.__getitem__)
+    return remote if last[remote] - last[result.node] > ONE_MOMENT else None
+
+
+def _action(event: Event) -> _Action:
+    return base_name(event.resource or ""), event.operation
+
+
+def _times(events: list[Event]) -> _Times:
+    found: _Times = defaultdict(list)
+    for event in events:
+        found[_action(event), event.node].append(event.time_us or 0)
+    return found
+
+
+def _last_us(times: list[int], until_us: int) -> int:
+    place = bisect_right(times, until_us)
+    return times[place - 1] if place else 0

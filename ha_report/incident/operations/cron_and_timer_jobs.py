@@ -1,0 +1,109 @@
+"""The jobs of cron and of timers that began just before a monitor failed."""
+
+import posixpath
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.quotes import NEARBY_LINES
+from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_at, stamp_of, stamps_of
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.nodes.unit_setup import with_unit_name
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.tolerances import CLOCKS, JOB_TO_MONITOR, ZONE_STEP
+from ha_report.incident.troubles import from_failures
+from ha_report.times import SECOND, microseconds
+
+_MOST_DEATHS, _MOST_JOB_LINES, _MOST_STRETCHES = 5, 5000, 20
+_LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
+_CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
+_TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
+
+
+class ScheduledJob(NamedTuple):
+    """One run of a job."""
+
+    name: str  # its command or unit
+    time_us: int  # in whole seconds
+    line: Evidence
+
+
+def is_recurring_monitor(failure: Failure) -> bool:
+    """Say whether a failure is that of a service which had been running."""
+    return failure.operation == "monitor" and not failure.is_probe
+
+
+@per_incident
+def jobs_before(incident: Incident, failure: Failure) -> list[list[ScheduledJob]]:
+    """Return, for each of the first times that a monitor failed, the jobs that began since its run before."""
+    deaths = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MOST_DEATHS]
+    lines = _job_lines(incident, failure)
+    return [list(_jobs(incident, failure, lines, time_us)) if lines else [] for time_us in deaths]
+
+
+def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: int) -> Iterator[ScheduledJob]:
+    interval_s = (failure.first.interval_ms or 10_000) // 1000
+    reach_s = min(interval_s + CLOCKS // SECOND, JOB_TO_MONITOR // SECOND)
+    clocks_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _zones_s(incident, failure)]
+    days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
+    for line in lines:
+        written, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
+        if not (written and found and written.day in days):
+            continue
+        ahead_s = [
+            (each - written.second) % DAY_S
+            for each in clocks_s
+            if written.is_near(PartialTimestamp(each, None), reach_s, 0)
+        ]
+        if ahead_s:
+            yield ScheduledJob(
+                found["job"].strip().removesuffix(" ..."), (time_us // SECOND - ahead_s[0]) * SECOND, line
+            )
+
+
+def _zones_s(incident: Incident, failure: Failure) -> set[int]:
+    """Return by how much the clocks in the logs of a failure may be ahead of UTC."""
+    trouble, step_s = from_failures.of_failure(incident, failure), ZONE_STEP // SECOND
+    ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
+    return {0, *(round(seconds / step_s) * step_s for seconds in ahead)}
+
+
+def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
+    """Return the lines on jobs: those of cron around its first runs and at the end of a system log, and all of jobs.txt."""
+    firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MOST_DEATHS])  # line by file
+    places = (place for first in firsts for place in first.items())
+    has_timers = bool(_units_of_timers(incident, failure.node or ""))
+    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in places]
+    for file in incident.inputs:
+        is_list = file.format == "system-jobs"
+        if file.node == failure.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
+            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list or has_timers))
+    lines = (line for stretch in stretches[-_MOST_STRETCHES:] for line in _job_lines_in(incident, *stretch))
+    lists = {file.path for file in incident.inputs if file.format == "system-jobs"}
+    own = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
+    return [line for line in own if line.file in lists or _is_scheduled(incident, failure.node or "", line)]
+
+
+def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
+    """Say whether a line of a system log is on a job of cron or of a timer."""
+    if " CMD (" in line.text:
+        return True
+    message = with_unit_name(incident, node, incident.fields_of(line.text).message.strip())
+    return not _units_of_timers(incident, node).isdisjoint(message.rstrip(".").split()[1:2])
+
+
+@per_incident
+def _units_of_timers(incident: Incident, node: str) -> set[str]:
+    """Return the units in the list of timers that sos saves; jobs.txt has their runs itself."""
+    lists = (file for file in incident.inputs if file.node == node and "list-timers" in file.path)
+    lines = (line for file in lists for line in incident.quotes.stretch(file.path, 1, _MOST_JOB_LINES))
+    return {word for line in lines for word in line.text.split() if word.endswith(".service")}
+
+
+@per_incident  # all failures on a node share the end of its log
+def _job_lines_in(incident: Incident, file: str, first: int, last: int, with_units: bool) -> list[Evidence]:
+    if last > _MOST_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
+        return []
+    lines = incident.quotes.stretch(file, max(first, 1), last)
+    return [line for line in lines if " CMD (" in line.text or (with_units and ": Starting " in line.text)]

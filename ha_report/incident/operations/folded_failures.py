@@ -1,0 +1,361 @@
+"""Failures as rules see them: failed operations with repeats folded, and the lines that explain them.
+
+A promote that failed 334 times in a row is one failure with its count.
+"""
+
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator
+from itertools import filterfalse
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import agent_of, known_nodes, states_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
+from ha_report.incident.grouping import grouped, in_runs
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_clarity import without_chatter
+from ha_report.incident.model.core import (
+    COMPLETE,
+    RUNNING,
+    TIMED_OUT,
+    Event,
+    Evidence,
+    FailedOperation,
+    OcfRc,
+    Source,
+    base_name,
+)
+from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.reported_failures import has_result, reported_operations
+from ha_report.incident.tolerances import (
+    FAILURES_APART,
+    OUTPUT_AFTER_RESULT,
+    OUTPUT_BEFORE_RESULT,
+    OUTPUT_BEFORE_TIMEOUT,
+)
+from ha_report.incident.wording.phrases import clean
+from ha_report.times import SECOND, microseconds
+
+# An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.
+_LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
+_NOISE = when_used(
+    r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
+    # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
+    r"|warning: cannot change directory to|^ls: cannot access '?[^' ]*\*"
+)
+_CLOCK = when_used(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
+# All lines of a Python traceback but the last, and what fence agents print after each error.
+_TRACE = when_used(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
+_DEVICE_LINES = ("fence-agent-output", "unexplained")
+_AGENT_LINES = ("agent-error", "agent-warning", "agent-output")
+# What ha_log() of resource-agents prints to stderr where no log is set: "2016/11/21_10:19:35  CRIT: the message".
+_PRINTED_LINE = when_used(
+    r"^(?:(?:\d{4}/\d\d/\d\d_|\w{3} [ \d]\d )[\d:]{8}\s+)?(DEBUG|INFO|NOTICE|WARNING|ERROR|CRIT): *(.*)$"
+)
+# The output of an operation that crm_resource ran by hand (tools/crm_resource_runtime.c), below its result.
+_BY_HAND = when_used(r"Operation \w+ for \S+ \(")
+_PRINTED_PREFIX = when_used(r"^\s*>?\s*(?:std(?:err|out): )?")
+_END_OF_OUTPUT = when_used(
+    r"Operation \w+ for \S+ \(|^[\w\[][^#$]{1,60}[#$] |^#|^(?:Cluster|Online|Full|Stack|Resources?)\b"
+)
+_TRACE_OF_SHELL = when_used(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the agent, and its environment
+_WORDS = when_used(r"[^\W\d_]{2}")
+_EXIT_REASON = "ocf-exit-reason:"
+_KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
+_KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # of which none says why it failed
+_PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
+_SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result
+
+
+@per_incident
+def failures(incident: Incident) -> tuple[Failure, ...]:
+    """Return the failures, repeats folded, in order of the first time, those without a time last."""
+    operations = (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident))
+    nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
+    nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
+    found = [
+        Failure(
+            tuple(run),
+            agent_of(incident, run[0].resource, run[0].agent),
+            run[0].resource in nodes,
+            has_result(incident, run[0]),
+        )
+        for equal in grouped(operations, _outcome).values()
+        for run in in_runs(equal, _is_repeat)
+    ]
+    return tuple(sorted(found, key=lambda failure: (_begin(failure), failure.resource)))
+
+
+def failures_between(incident: Incident, begin_us: int, end_us: int) -> tuple[Failure, ...]:
+    """Return the failures that began from `begin_us` to `end_us`."""
+    found = failures(incident)
+    return found[bisect_left(found, begin_us, key=_begin) : bisect_right(found, end_us, key=_begin)]
+
+
+def _begin(failure: Failure) -> int:
+    return END_OF_TIME if failure.time_us is None else failure.time_us
+
+
+def failures_of_resource(incident: Incident, resource: str) -> list[Failure]:
+    """Return the failures of a resource on all nodes, in their order."""
+    return _of_resources(incident).get(resource, [])
+
+
+@per_incident
+def _of_resources(incident: Incident) -> dict[str, list[Failure]]:
+    return grouped(failures(incident), lambda failure: failure.resource)
+
+
+def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
+    """Return the failures of a resource on a node, in their order."""
+    return _at_places(incident).get((resource, node), [])
+
+
+@per_incident
+def _at_places(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
+    return grouped(failures(incident), lambda failure: (failure.resource, failure.node))
+
+
+def _has_no_result(operation: FailedOperation) -> bool:
+    """Say whether the cluster records a failure though no agent answered: a clean-up, or the executor's end, came in between.
+
+    Source: daemons/controld/controld_execd_state.c of Pacemaker.  The cluster tries again.
+    """
+    if operation.exit_reason == "Action was pending when executor connection was dropped":
+        return True
+    return operation.status == "Internal communication failure" and operation.exit_reason in (None, "No such device")
+
+
+def _outcome(operation: FailedOperation) -> tuple[object, ...]:
+    """Return what equal failures have in common; the return code of a timeout means nothing."""
+    result = TIMED_OUT if operation.status == TIMED_OUT else operation.rc
+    return base_name(operation.resource), operation.node, operation.operation, operation.interval_ms, result
+
+
+def _is_repeat(run: list[FailedOperation], operation: FailedOperation) -> bool:
+    before, time = run[-1].time, operation.time
+    return before is None or time is None or microseconds(time) - microseconds(before) <= FAILURES_APART
+
+
+@per_incident
+def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return what the agent logged in the first failed run, each text once, in order."""
+    if failure.time_us is None:
+        return _lines_at(incident, failure) or _lines_anywhere(incident, failure)
+    begin = failure.time_us - (OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT)
+    if failure.timed_out:
+        began = begin_of_run(incident, failure.first, failure.time_us)
+        begin = begin if began is None else began - SECOND  # the agent's times have no fraction
+    kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
+    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
+    near = [event for event in lines if not _is_noise(event)]
+    events = [event for event in near if _is_of(event, failure)]
+    events += _lines_on_same_path(near, events, failure)
+    known = any(event.operation is not None and event.kind == "agent-error" for event in events)
+    sure = [event for event in events if event.operation is not None] if known else []
+    ordered = sorted(sure or events, key=lambda event: (file_rank(event.file), event.file, event.line))
+    by_message: dict[str, Event] = {}
+    for event in ordered:
+        by_message.setdefault(agent_message(event), event)
+    found = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
+    return found or _lines_anywhere(incident, failure)
+
+
+def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the agent's pasted lines on this operation, if the run has none of its own.
+
+    People paste a status and some lines of the log, which are often of another attempt.
+    """
+    at, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
+    if at is not None and is_logged(incident, failure):
+        events = [
+            *between(events, at - OUTPUT_BEFORE_TIMEOUT, at + OUTPUT_AFTER_RESULT),
+            *between(events, END_OF_TIME, END_OF_TIME),
+        ]
+    found = tuple(event for event in events if _is_of(event, failure))
+    return found or _lines_of_renamed(incident, failure)
+
+
+@per_incident
+def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
+    named = (event for event in events_of(incident, *_AGENT_LINES) if event.resource)
+    return grouped(_pasted(incident, named), lambda event: base_name(event.resource or ""))
+
+
+def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
+    pasted = (_with_own_level(event) for event in lines if event.file not in incident.gathered)
+    return [event for event in pasted if not _is_noise(event)]
+
+
+def is_logged(incident: Incident, failure: Failure) -> bool:
+    """Say whether a log has the end of the operation; a status has its begin, often in another zone."""
+    at = failure.time_us
+    results = (
+        ()
+        if at is None
+        else between(results_of(incident, failure.resource), at - OUTPUT_AFTER_RESULT, at + OUTPUT_AFTER_RESULT)
+    )
+    return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
+
+
+def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the agent's lines among those that report the failure, or just before them: no time tells which ones belong to it."""
+    places = failure.sources
+    last = dict(sorted(places))  # the last line in each file
+    before = tuple(
+        event
+        for event in map(_with_own_level, events_of(incident, *_AGENT_LINES))
+        if event.file in last
+        and (Source(event.file, event.line) in places or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
+        and _is_of(event, failure)
+        and not _is_noise(event)
+    )
+    return (*before, *_printed_below(incident, last))
+
+
+def _printed_below(incident: Incident, last: dict[str, int]) -> Iterator[Event]:
+    """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt."""
+    results = [event for event in events_of(incident, "operation-result") if event.line == last.get(event.file)]
+    for result in results:
+        if _BY_HAND.search(result.text) is None:
+            continue
+        for line in incident.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
+            if _END_OF_OUTPUT.search(line.text):
+                break
+            if event := _printed(result, _PRINTED_PREFIX.sub("", line.text), line.line):
+                yield event
+
+
+def _printed(result: Event, text: str, number: int) -> Event | None:
+    """Return a printed line as an event of the agent; None for a trace of its shell and for mere progress."""
+    line = result._replace(kind="agent-output", program=None, reason=None, value=text, text=text, line=number, rc=None)
+    if text.startswith(_EXIT_REASON):
+        reason = text.removeprefix(_EXIT_REASON).strip()
+        return line._replace(kind="agent-error", value=None, reason=reason)
+    line = _with_own_level(line)
+    return None if _TRACE_OF_SHELL.search(text) or _WORDS.search(text) is None or _is_noise(line) else line
+
+
+def _with_own_level(event: Event) -> Event:
+    """Return an agent's output as the log line that it is, if the agent printed its messages for want of a log."""
+    match = _PRINTED_LINE.match(event.value or "") if event.kind == "agent-output" else None
+    return event if match is None else event._replace(kind=_KINDS[match[1]], value=match[2], program=None)
+
+
+def _is_of(event: Event, failure: Failure) -> bool:
+    """Say whether an agent's line can be of this operation."""
+    if event.node not in (failure.node, None) and event.writer != failure.node:
+        return False
+    if event.kind == "unexplained":
+        return event.program == "sbd" and (failure.agent_type or "").endswith("sbd")
+    if event.kind == "fence-agent-output":
+        plugin = "fence_legacy" if "/" in (failure.agent_type or "") else None  # which runs the plugins of cluster-glue
+        return event.value in (failure.agent_type, failure.resource, plugin)
+    if event.resource is None and not _is_agent_of(event.program, failure):
+        return False
+    if event.resource is not None and base_name(event.resource) != failure.resource:
+        return False
+    if failure.knows_operation and event.operation not in (failure.operation, None):
+        return False
+    intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
+    return len(intervals) <= 1 or failure.operation != "monitor"
+
+
+def _is_agent_of(program: str | None, failure: Failure) -> bool:
+    """Say whether a program is the agent of the failed resource: if no file names it, by a name such as "health-azure-events"."""
+    if failure.agent_type is None:
+        words = re.findall(r"[a-z]{5,}", (program or "").lower())
+        return any(word in failure.resource.lower() for word in words)
+    return program == failure.agent_type
+
+
+def _is_noise(event: Event) -> bool:
+    """Say whether a line explains nothing: it is empty, or the usage of a program, which findif of 1.0 prints on errors."""
+    if event.kind == "agent-progress":
+        return True
+    if event.kind in ("agent-output", "fence-agent-output") and not clean(event.reason or event.value or ""):
+        return True
+    if event.kind == "fence-agent-output":
+        return not clean(event.reason or "") or _TRACE.search(event.reason or "") is not None
+    return _NOISE.search(event.value or "") is not None or not agent_message(event)
+
+
+def agent_message(event: Event) -> str:
+    """Return the message in an agent's line, without what the log and fence agents add."""
+    return without_chatter(_CLOCK.sub("", clean(event.reason or event.value or event.text)))
+
+
+def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
+    """Return the line that proves the failure best: the result in the node's own log, if it is there."""
+    found = quotes(incident, sources_of(failure)[:12])
+    results = [line for line in found if _has_result(line.text, failure)]
+    return tuple((results or list(found))[:1])
+
+
+def sources_of(failure: Failure) -> list[Source]:
+    """Return the places of the lines that report the failure, those of the node's own detail log first."""
+    own = f"{failure.node}/"
+    return sorted(failure.first.sources, key=lambda source: (own not in source.file, file_rank(source.file)))
+
+
+def _has_result(text: str, failure: Failure) -> bool:
+    """Say whether a line has the result, rather than what the agent printed."""
+    words = ("Result of ", "LRM operation ", "Operation ", "returned '", "(node=", "on_node=", " on ")
+    return failure.resource in text and any(word in text for word in words) and "output [" not in text
+
+
+def is_complete(failure: Failure) -> bool:
+    """Say whether the agent answered at all."""
+    return failure.first.status in (COMPLETE, None)
+
+
+def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
+    """Say whether a probe found no program on a node, while the resource runs on another.
+
+    That is normal where nodes have different tasks.
+    """
+    missed = failure.is_probe and (failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "") == "Not installed")
+    if not missed:
+        return False
+    shown = states_of(incident, failure.resource)
+    up = {instance.node for instance in shown if instance.role in RUNNING and instance.node and not instance.failed}
+    return bool(up) and failure.node not in up
+
+
+def later(events: list[Event], time_us: int | None) -> list[Event]:
+    """Return those of `events`, which are in order of time, that come after `time_us` or have no time."""
+    return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)
+
+
+def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Failure) -> list[Event]:
+    """Return the errors of agents that name no resource, but a path that the output of this operation has, too.
+
+    Agents of resource-agents 1.0 log only their type, and often no file tells the type of the resource.
+    """
+    if failure.agent_type is not None:
+        return []
+    paths = {path for event in run_lines if event.kind == "agent-output" for path in _PATH.findall(event.value or "")}
+    return [
+        event
+        for event in near
+        if event.kind == "agent-error" and event.resource is None and event not in run_lines
+        and event.writer == failure.node and paths & set(_PATH.findall(event.text))
+    ]  # fmt: skip
+
+
+def _lines_of_renamed(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the output that was logged at the moment of the result, of a resource of which no result is known.
+
+    People rename resources in what they paste, and miss a line.
+    """
+    at = failure.time_us
+    output = () if at is None else between(events_of(incident, "agent-output"), at, at + _SAME_MOMENT)
+    near = [
+        event
+        for event in _pasted(incident, output)
+        if event.kind == "agent-output" and event.resource and event.operation == failure.operation
+        and failure.node in (event.node, event.writer) and base_name(event.resource) != failure.resource
+        and not results_of(incident, base_name(event.resource))
+    ]  # fmt: skip
+    return tuple(near) if len({event.resource for event in near}) == 1 else ()

@@ -1,0 +1,1 @@
+"""The data classes that the diagnosis and the audit hand to the reports."""

@@ -1,0 +1,82 @@
+"""The story of an incident: its facts in order of time, with one sentence for those that are alike."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.story.model import KINDS_OF_ENDS, FactStep, kind_of_begin
+from ha_report.incident.story.selection import FactBoundary, boundaries
+from ha_report.incident.tolerances import ABOUT
+from ha_report.incident.wording.statements import alike, began, ended, recurred, told_time
+from ha_report.incident.wording.times import are_apart, clock_of
+
+_USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
+_MOST_RESTARTS = 3  # in a row that are told one by one
+
+
+@per_incident
+def steps(incident: Incident) -> list[FactStep]:
+    """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
+    story: list[FactStep] = []
+    for (kind, is_end), run in groupby(boundaries(incident), lambda each: (each.fact.kind, each.is_end)):
+        facts = [boundary.fact for boundary in run]
+        found = _restarts(incident, facts) if kind is FactKind.RESTARTED else _steps(incident, facts, is_end=is_end)
+        story += sorted(found, key=lambda step: (step.time_us is None, step.time_us or 0))
+    return story
+
+
+def _restarts(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
+    """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
+    by_place = grouped(facts, lambda fact: (fact.resource, fact.node))
+    for same in by_place.values():
+        if len(same) > _MOST_RESTARTS:
+            yield FactStep(told_time(same[0]).time_us, "restarted", tuple(same), recurred(same, clock_of(incident)))
+    rare = [fact for fact in facts if len(by_place[fact.resource, fact.node]) <= _MOST_RESTARTS]
+    yield from _steps(incident, rare, is_end=False)
+
+
+def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
+    """Yield the steps for the begins or ends of some facts.  The time stands beside them, so they word only a vague one."""
+    for same in alike(facts, by_end=is_end):
+        times = [FactBoundary(fact, is_end).time for fact in same]
+        first, time = same[0], times[0]
+        is_exact = all(each.width_us is not None and each.width_us <= ABOUT for each in times) and not are_apart(times)
+        clock = None if is_exact and first.occurrences == 1 else clock_of(incident)
+        if not is_end:
+            statement = began(incident, [_as_it_began(fact) for fact in same], clock)
+            yield FactStep(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
+        elif end := ended(same, clock):
+            yield FactStep(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)
+
+
+def _as_it_began(fact: Fact) -> Fact:
+    """Return an outage without its end, which has a step of its own."""
+    return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact
+
+
+def common_reason(incident: Incident, facts: Sequence[Fact]) -> str | None:
+    """Return the reason that the agents gave for failures, if it is the same for all."""
+    if facts[0].kind is not FactKind.FAILED or facts[0].how in ("not running", "timed out"):
+        return None
+    reasons = {_reason(incident, _failures_by_id(incident)[fact.id]) for fact in facts}
+    return reasons.pop() if len(reasons) == 1 else None
+
+
+def _reason(incident: Incident, failure: Failure) -> str | None:
+    reason = reported_reason(incident, failure)
+    if reason and _USAGE.match(reason):
+        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(incident, failure)]
+        return next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
+    return reason
+
+
+@per_incident
+def _failures_by_id(incident: Incident) -> dict[str, Failure]:
+    return {fact.id: failure for failure, fact in failed_facts(incident).items()}

@@ -1,0 +1,85 @@
+"""A step of the story, and its kinds as report.json names them."""
+
+from typing import NamedTuple
+
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.model.core import Source
+from ha_report.incident.wording.statements import Statement
+from ha_report.translation import Phrase
+
+_GRAVE = frozenset({
+    "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
+    "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down",
+})  # fmt: skip
+_GOOD = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up"})
+_OF_ABSENCES = {
+    Onset.REQUEST: "shutdown",
+    Onset.FENCED: "fenced-alive",
+    Onset.CUT_OFF: "cut-off",
+    Onset.UNKNOWN: "left",
+}
+_OF_BEGINS = {
+    FactKind.RAN: "started",
+    FactKind.UNSEEN: "not-seen",
+    FactKind.RAN_TWICE: "double",
+    FactKind.BANNED: "barred",
+    FactKind.CLEANED_UP: "cleaned",
+}
+KINDS_OF_ENDS = {
+    FactKind.RAN: "stopped",
+    FactKind.PROMOTED: "demoted",
+    FactKind.ABSENT: "back",
+    FactKind.SPLIT: "whole",
+    FactKind.LINK_DOWN: "link-up",
+    FactKind.STANDBY: "standby-ended",
+    FactKind.MAINTENANCE: "maintenance-ended",
+}
+
+
+class FactStep(NamedTuple):
+    """That some facts of one kind began or ended together."""
+
+    time_us: int | None
+    kind: str
+    facts: tuple[Fact, ...]
+    statement: Statement
+    reason: str | None = None  # of a failure, in the agent's words
+
+    @property
+    def severity(self) -> str:
+        """Return "error" for a problem, "good" for something that works again, else "notice"."""
+        return "error" if self.kind in _GRAVE else "good" if self.kind in _GOOD else "notice"
+
+    @property
+    def node(self) -> str | None:
+        """The node that it is about, if that is a single one."""
+        nodes = {fact.node for fact in self.facts}
+        return nodes.pop() if len(nodes) == 1 else None
+
+    @property
+    def source(self) -> Source | None:
+        """A line that shows it."""
+        return next(iter(self.statement.sources), None)
+
+    @property
+    def sentence(self) -> Phrase:
+        """The statement with its reason."""
+        text = self.statement.text
+        return Phrase("{what} ({why})", what=text, why=self.reason) if self.reason else text
+
+
+def kind_of_begin(fact: Fact) -> str:
+    """Return the kind of the step in which a fact begins."""
+    often = "-often" if fact.occurrences > 1 else ""
+    if fact.kind is FactKind.FAILED:
+        return {"timed out": "timed-out", "reported": "agent-error"}.get(fact.how or "", f"failed{often}")
+    if fact.kind is FactKind.FENCING_FAILED:
+        return f"not-fenced{often}"
+    if fact.kind is FactKind.ABSENT:
+        return fact.detail or _OF_ABSENCES.get(Onset(fact.how), fact.how or "")
+    if fact.kind is FactKind.DOWN and fact.lasts:
+        return "down-for-good"
+    if fact.kind is FactKind.MOVED and fact.how == "found":
+        return "seen-elsewhere"
+    return _OF_BEGINS.get(fact.kind, fact.kind.value)

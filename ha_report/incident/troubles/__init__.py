@@ -1,0 +1,1 @@
+"""Troubles: the failed operations and lost nodes whose causes the diagnosis looks for."""

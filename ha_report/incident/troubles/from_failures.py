@@ -1,0 +1,119 @@
+"""Makes troubles of failed operations, and of what else the files report."""
+
+from collections.abc import Iterable, Mapping
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type
+from ha_report.incident.cluster_config.service_names import service_names
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.later_recovery import is_overtaken
+from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.nodes import fence_devices
+from ha_report.incident.operations.folded_failures import lines_of_agent
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.run_periods import period_of
+from ha_report.incident.tolerances import JUST_BEFORE_TROUBLE
+from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.incident.wording.phrases import clock
+from ha_report.times import microseconds
+
+UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
+_SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
+
+
+@per_incident
+def of_failure(incident: Incident, failure: Failure) -> Trouble:
+    """Return the trouble of a failed operation."""
+    reports = lines_of_agent(incident, failure)
+    agent = failure.agent or _agent_in(reports)
+    reasons = tuple(filter(None, [failure.reason]))
+    if failure.is_fence_device and failure.operation != "stop":
+        reports = fence_devices.statements_of(incident, failure)
+        agent = _fence_agent(incident, failure.resource, reports)
+        reasons += tuple(filter(None, [failure.first.rc_text]))
+    return Trouble(
+        TroubleKind.FENCING if failure.is_fence_device else TroubleKind.OPERATION,
+        failure.resource,
+        failure.node,
+        failure.time_us,
+        period_of(incident, failure),
+        agent,
+        service_names(incident, failure.resource, agent),
+        reasons,
+        reports,
+        lasts=_lasts(incident, failure),
+        failure=failure,
+    )
+
+
+def _agent_in(lines: Iterable[Event]) -> str | None:
+    """Return the agent that the lines name: as their program, or by the path of its script in an error of the shell."""
+    named = [line.program for line in lines if line.kind == "agent-error" and line.program]
+    scripts = [match[1] for line in lines if (match := _SCRIPT.search(line.text))]
+    return next(iter((*named, *scripts)), None)
+
+
+def _lasts(incident: Incident, failure: Failure) -> bool:
+    """Say whether the resource has not run on the node since it failed there."""
+    last = failure.operations[-1].time
+    if failure.node in whereabouts(incident, failure.resource).running:
+        return False
+    return last is None or _last_starts(incident, failure.resource).get(failure.node, 0) <= microseconds(last)
+
+
+@per_incident
+def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
+    return {stay.node: stay.begin_us for stay in stays_of(incident, resource)}
+
+
+def of_fencing(
+    incident: Incident,
+    reports: Iterable[Event],
+    device: str | None,
+    node: str | None,
+    target: str | None = None,
+    reasons: Iterable[str | None] = (),
+) -> Trouble:
+    """Return the trouble of a fence device that `node` used to fence `target`; `reasons` are those of daemons."""
+    lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # a code says least
+    named = {"operation": "fencing", "resource": device or "DEVICE", **({"plug": target} if target else {})}
+    agent = _fence_agent(incident, device, lines)
+    return Trouble(
+        TroubleKind.FENCING, device, node, agent=agent, reasons=tuple(filter(None, reasons)), reports=lines, named=named
+    )
+
+
+def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event]) -> str:
+    """Return the agent of a fence device as rows name it; an unknown one gets only the rows of all fence agents."""
+    names = (name for event in lines if (name := fence_devices.program_of(event)) and name != device)
+    program = (agent_type(agent_of(incident, device)) if device else None) or next(names, "")
+    if program.startswith(("fence_", "external/")):
+        return f"stonith:{program}"
+    return "stonith:fence_ipmilan" if "ipmi" in (device or "").lower() else UNKNOWN_FENCE_AGENT
+
+
+def of_reports(
+    incident: Incident,
+    kind: TroubleKind,
+    reports: Iterable[Event],
+    named: Mapping[str, str],
+    agent: str | None = None,
+) -> Trouble:
+    """Return the trouble that a daemon, systemd or a script reports; what systemd reports of a unit is of that service."""
+    first, *_ = lines = tuple(reports)
+    unit = (first.value or "").removesuffix(".service") if first.program == "systemd" else ""
+    is_over = is_overtaken(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
+    return Trouble(
+        kind,
+        None,
+        first.writer,
+        first.time_us,
+        None if first.time_us is None else TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us),
+        agent,
+        frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
+        reports=lines,
+        named={"time": clock(first.time_us), **named},
+        lasts=False if is_over else None,
+    )

@@ -1,0 +1,49 @@
+"""The trouble of a node that left the cluster, or of a machine that went down."""
+
+from dataclasses import dataclass
+
+from ha_report.incident.facts.episodes import Episode, shutdown_of
+from ha_report.incident.history.absences import Onset
+from ha_report.incident.history.reboot_causes import BootEnd, Request
+from ha_report.incident.incident import Incident
+from ha_report.incident.tolerances import LINK_PINGS, LOSS_NAMED
+from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
+
+_SBD = "sbd"  # says why before it resets a node
+
+
+@dataclass(frozen=True, eq=False)
+class NodeTrouble(Trouble):
+    """A trouble with the episode in which its cause is looked for."""
+
+    episode: Episode | None = None  # None: no other node saw it go
+    boot_end: BootEnd | None = None
+    request: Request | None = None  # if it was shut down
+
+
+def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
+    """Return the trouble of a departure.  Its period runs from before the node fell silent until the others reported it."""
+    noticed_us, end = episode.departure.time_us, episode.boot_end
+    silent_us = min(episode.fact.time_us or noticed_us, noticed_us)
+    request = end.request if end and episode.onset is Onset.REQUEST else None
+    return NodeTrouble(
+        TroubleKind.LOST_NODE,
+        None,
+        episode.node,
+        noticed_us,
+        TimeRange(silent_us - LINK_PINGS, noticed_us + LOSS_NAMED),
+        _SBD,
+        frozenset({_SBD}),
+        lasts=episode.fact.lasts,
+        episode=episode,
+        boot_end=end,
+        request=shutdown_of(incident, episode) if episode.departure.kind == "shutdown" else request,
+    )
+
+
+def trouble_of_boot(end: BootEnd) -> NodeTrouble:
+    """Return the trouble of a machine that went down before a boot."""
+    period = TimeRange(end.time_us, end.boot.time_us)
+    return NodeTrouble(
+        TroubleKind.LOST_NODE, None, end.boot.node, end.time_us, period, boot_end=end, request=end.request
+    )

@@ -1,0 +1,72 @@
+"""A trouble: anything that went wrong, with what it takes to look for its cause."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.incident.cluster_config.lookups import agent_type
+from ha_report.incident.model.core import Event, Source
+from ha_report.incident.operations.model import Failure
+
+
+class TimeRange(NamedTuple):
+    """A span of time, both ends included."""
+
+    begin_us: int
+    end_us: int
+
+
+class TroubleKind(Enum):
+    """What went wrong."""
+
+    OPERATION = "operation"  # of a resource, or a script of haresources
+    DAEMON = "daemon"  # or a unit: it ended, or reports a fault
+    FENCING = "fencing"  # a fence device, or an attempt to fence a node
+    LOST_NODE = "lost node"
+    MESSAGE = "message"  # an error without context
+
+
+@dataclass(frozen=True, eq=False)
+class Trouble:
+    """Something that went wrong.  What is derived from it is cached, so it is equal to itself alone."""
+
+    kind: TroubleKind
+    resource: str | None
+    node: str | None
+    time_us: int | None = None
+    period: TimeRange | None = None  # from the last sign of health to the end of the failure; None: it has no time
+    agent: str | None = None  # whose rows explain its messages
+    speakers: frozenset[str] = frozenset()  # the names under which its service or daemon may log
+    reasons: tuple[str, ...] = ()  # that the cluster recorded, such as an exit reason
+    reports: tuple[Event, ...] = ()  # what its agent or daemon logged about it
+    named: Mapping[str, str] = field(default_factory=dict)  # its parameters, and values for the texts of rows
+    lasts: bool | None = None  # whether it holds at the end of the files; None: they do not tell
+    failure: Failure | None = None  # if an operation failed
+
+    @property
+    def operation(self) -> str | None:
+        """The operation that failed."""
+        return self.failure.operation if self.failure else None
+
+    @property
+    def rc(self) -> int | None:
+        """The return code of that operation."""
+        return self.failure.rc if self.failure else None
+
+    @property
+    def timed_out(self) -> bool:
+        """Whether that operation reached its timeout."""
+        return self.failure is not None and self.failure.timed_out
+
+    @property
+    def agent_type(self) -> str | None:
+        """The last part of the agent's name."""
+        return agent_type(self.agent)
+
+    @property
+    def sources(self) -> frozenset[Source]:
+        """The places of the lines that show that it happened."""
+        return (
+            self.failure.sources if self.failure else frozenset(Source(each.file, each.line) for each in self.reports)
+        )

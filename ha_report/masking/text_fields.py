@@ -1,0 +1,209 @@
+"""Finds and replaces the texts in plain data: rows, data classes, collections and phrases of any shape.
+
+A long sequence of rows is handled column by column, since a report may have thousands of them.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import fields, is_dataclass, replace
+from enum import Enum
+from functools import partial
+from itertools import chain, compress, islice
+from operator import attrgetter, is_, is_not, itemgetter
+from types import NoneType
+from typing import Any, TypeVar, cast
+
+from ha_report.incident.model.core import Evidence
+from ha_report.times import TimeWord
+from ha_report.translation import Phrase, with_words, words_in
+
+T = TypeVar("T")
+
+
+class TextKind(Enum):
+    """What a text is, as far as its field tells."""
+
+    LINE = "a whole line of a file"
+    QUOTE = "a message or a value from a file"
+    SOURCE = "what the user gave to be read"
+    VERSION = "a version, which may look like an address"
+    KEYWORD = "a word of ha-report that outputs compare or look up, whatever a password or a host is called"
+    OTHER = "a name, a command, or words in a sentence"
+
+
+KEYWORDS = "kind severity confidence rule symptom state trouble role roles format effect level references".split()
+PLACES = {
+    **dict.fromkeys(KEYWORDS, TextKind.KEYWORD),
+    **dict.fromkeys(("text", "reason", "exit_reason", "exit_reasons", "value", "before", "after"), TextKind.QUOTE),
+    **dict.fromkeys(("source", "sources"), TextKind.SOURCE),
+    **dict.fromkeys(("version", "versions"), TextKind.VERSION),
+}
+VALUES = ("value", "before", "after")  # fields that the field `name` of their row describes
+OUR_PACKAGES = ("ha_report.", "parsers.", "reports.", "collectors.")
+
+Texts = dict[TextKind, list[bytes]]
+Replacements = Mapping[TextKind, Mapping[str, str]]
+
+
+class Walk:
+    """One pass over data: it notes all texts, and replaces those that it is given."""
+
+    def __init__(self, texts: Replacements | None = None, values: Mapping[tuple[str, str], str] | None = None) -> None:
+        """`values` replaces a value only next to its name."""
+        self.texts: dict[TextKind, dict[str, None]] = defaultdict(dict)  # in the order in which they were met
+        self.lines: set[Evidence] = set()
+        self.named: set[tuple[str, str]] = set()  # name and value
+        self._new_texts, self._new_values = texts or {}, values or {}
+        self._made: dict[int, Any] = {}  # new rows, by the identity of the original
+        self._originals: list[Any] = []  # kept alive, so that no other row gets that identity
+
+    def over(self, data: T) -> T:
+        """Return `data` with the replacements; what has none stays the same object, and a shared row stays shared."""
+        result: T = self._column([data], TextKind.OTHER)[0]
+        return result
+
+    def _column(self, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
+        """Return `values` themselves if nothing in them is replaced."""
+        kinds = dict.fromkeys(map(type, values))
+        if len(kinds) == 1:
+            return self._of_kind(type(values[0]), values, place)
+        if kinds.keys() == {str, NoneType}:
+            return self._plain(values, place)
+        result = values
+        for kind in filter(_may_hold_text, kinds):
+            old = [value for value in values if type(value) is kind]
+            if (new := self._of_kind(kind, old, place)) is not old:
+                made = iter(new)
+                result = [next(made) if type(was) is kind else now for was, now in zip(values, result, strict=True)]
+        return result
+
+    def _of_kind(self, kind: type, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
+        if kind is str:
+            return self._plain(values, place)
+        if not _may_hold_text(kind):
+            return values
+        if kind is Phrase and self._column(words := words_in(values), TextKind.OTHER) is words:
+            return values
+        if issubclass(kind, str):
+            return _unless_same(values, [self._special(value, place) for value in values])
+        if hasattr(kind, "_fields") or is_dataclass(kind):
+            return self._rows(kind, values)
+        if issubclass(kind, Mapping):
+            return self._mappings(values, place)
+        if kind in (tuple, list, set, frozenset):
+            return self._collections(kind, values, place)
+        raise TypeError(f"{kind.__qualname__} is no plain data, so its texts cannot be masked")
+
+    def _plain(self, texts: Sequence[Any], place: TextKind) -> Sequence[Any]:
+        """Note and replace texts; some may be None."""
+        if place is TextKind.KEYWORD:
+            return texts
+        distinct = dict.fromkeys(texts)
+        distinct.pop(None, None)
+        self.texts[place].update(distinct)
+        new = self._new_texts.get(place)
+        if not new or not any(map(new.__contains__, distinct)):
+            return texts
+        return [*map(new.get, texts, texts)]
+
+    def _special(self, text: str, place: TextKind) -> str:
+        """Return a phrase with its words replaced, or another kind of text, such as a command, with its attributes."""
+        if isinstance(text, Phrase):
+            return with_words(text, self._word)
+        names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
+        old = [str.__str__(text), *(getattr(text, name) for name in names)]
+        new = [self._plain(old[:1], place)[0], *map(self._field_of_one, names, old[1:])]
+        if all(map(is_, old, new)):
+            return text
+        made = str.__new__(type(text), new[0])
+        for name, value in zip(names, new[1:], strict=True):
+            setattr(made, name, value)
+        return made
+
+    def _word(self, word: str) -> str:
+        if type(word) is not str:
+            return cast("str", self._column([word], TextKind.OTHER)[0])
+        self.texts[TextKind.OTHER][word] = None
+        return self._new_texts.get(TextKind.OTHER, {}).get(word, word)
+
+    def _field_of_one(self, name: str, value: Any) -> Any:
+        return self._field(name, [value])[0]
+
+    def _field(self, name: str, values: Sequence[Any]) -> Sequence[Any]:
+        return self._column(values, PLACES.get(name, TextKind.OTHER))
+
+    def _rows(self, kind: Any, rows: Sequence[Any]) -> Sequence[Any]:
+        """Return the rows; one that occurs several times gets one replacement, as pages refer to findings by identity."""
+        if all(map(self._made.__contains__, map(id, rows))):
+            return [*map(self._made.__getitem__, map(id, rows))]
+        old = _columns_of(kind, rows)
+        new = self._columns(kind, rows, old)
+        changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
+        if not changed:
+            return rows
+        flags = [*map(any, zip(*changed, strict=True))]
+        originals, values = [*compress(rows, flags)], compress(zip(*new.values(), strict=True), flags)
+        if issubclass(kind, tuple):
+            made: Iterable[Any] = map(partial(tuple.__new__, kind), values)
+        else:
+            made = (
+                replace(row, **dict(zip(new, now, strict=True))) for row, now in zip(originals, values, strict=True)
+            )
+        self._originals += originals
+        for row, replacement in zip(originals, made, strict=True):
+            self._made.setdefault(id(row), replacement)
+        return [*map(self._made.get, map(id, rows), rows)]
+
+    def _columns(self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]) -> dict[str, Sequence[Any]]:
+        if kind is Evidence:
+            self.lines.update(rows)
+            return {
+                name: self._column(values, TextKind.LINE if name == "text" else TextKind.OTHER)
+                for name, values in old.items()
+            }
+        named = {name: self._named(old["name"], old[name]) for name in VALUES if name in old and "name" in old}
+        return {name: self._field(name, named.get(name, values)) for name, values in old.items()}
+
+    def _named(self, names: Sequence[Any], values: Sequence[Any]) -> Sequence[Any]:
+        pairs = [
+            pair if all(isinstance(text, str) for text in pair) else None for pair in zip(names, values, strict=True)
+        ]
+        self.named.update(filter(None, pairs))
+        new = [self._new_values.get(pair, value) if pair else value for pair, value in zip(pairs, values, strict=True)]
+        return _unless_same(values, new)
+
+    def _collections(self, kind: type, collections: Sequence[Any], place: TextKind) -> Sequence[Any]:
+        old = list(chain.from_iterable(collections))
+        if (new := self._column(old, place)) is old:
+            return collections
+        members = iter(new)
+        parts = ((collection, list(islice(members, len(collection)))) for collection in collections)
+        return [collection if all(map(is_, collection, part)) else kind(part) for collection, part in parts]
+
+    def _mappings(self, mappings: Sequence[Mapping[Any, Any]], place: TextKind) -> Sequence[Any]:
+        old = [tuple(mapping.items()) for mapping in mappings]
+        new = self._collections(tuple, old, place)
+        both = zip(mappings, old, new, strict=True)
+        return mappings if new is old else [mapping if now is was else dict(now) for mapping, was, now in both]
+
+
+def encoded(text: str) -> bytes:
+    """Return a text in UTF-8, whatever it holds: the patterns of secrets and names search bytes."""
+    return text.encode("utf-8", "surrogatepass")
+
+
+def _columns_of(kind: Any, rows: Sequence[Any]) -> dict[str, Sequence[Any]]:
+    if issubclass(kind, tuple):
+        return {name: [*map(itemgetter(number), rows)] for number, name in enumerate(kind._fields)}
+    return {field.name: [*map(attrgetter(field.name), rows)] for field in fields(kind) if field.init}
+
+
+def _unless_same(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:
+    return old if all(map(is_, old, new)) else new
+
+
+def _may_hold_text(kind: type) -> bool:
+    """Return whether values of a type are looked into; numbers, times and other people's objects are not."""
+    if issubclass(kind, (Enum, TimeWord)):
+        return False
+    return issubclass(kind, (str, tuple, list, set, frozenset, Mapping)) or kind.__module__.startswith(OUR_PACKAGES)

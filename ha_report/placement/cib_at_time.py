@@ -1,0 +1,169 @@
+"""Finds the CIB of a moment: an input of the scheduler for each of its decisions, and the state when the files were gathered."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model.core import Source
+from ha_report.placement.cib.elements import child, children
+from ha_report.placement.cib.values import whole_number
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, Situation
+from ha_report.times import instant
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.placement.cluster_model import ClusterModel
+    from ha_report.placement.reasons.explain import Explainer
+
+_VERSION = ("admin_epoch", "epoch", "num_updates")
+
+
+class StateFile(NamedTuple):
+    """A file with a whole CIB."""
+
+    file: str
+    time_us: int | None  # None: the state when the files were gathered
+    root: Element
+
+
+class Evaluated(NamedTuple):
+    """What a file says of one moment."""
+
+    file: str
+    time_us: int | None
+    situation: Situation
+
+    def explainer(self) -> Explainer:
+        """Return what tells why each resource may run on a node or not."""
+        from ha_report.placement.reasons.explain import Explainer  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+        return Explainer(self.situation)
+
+
+@per_incident
+def scheduler_inputs(incident: Incident) -> list[tuple[int, str]]:
+    """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first."""
+    found: dict[int, str] = {}
+    for snapshot in incident.snapshots:
+        if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in incident.cibs:
+            found.setdefault(snapshot.time_us, snapshot.file)
+            if _number(snapshot.file) > _number(found[snapshot.time_us]):
+                found[snapshot.time_us] = snapshot.file  # of the same second the later decision
+    return sorted(found.items())
+
+
+def _number(file: str) -> int:
+    """Return the number in a name such as pe-input-12.bz2."""
+    return whole_number("".join(filter(str.isdigit, file.rpartition("/")[2].partition(".")[0]))) or 0
+
+
+def latest_state(incident: Incident) -> StateFile | None:
+    """Return the newest CIB with the state of nodes: that of the gathering, else the scheduler's last input."""
+    gathered = [state for state in _gathered(incident) if _has_state(state.root)]
+    if gathered:
+        return max(gathered, key=lambda state: _version(state.root))
+    inputs = scheduler_inputs(incident)
+    return state_at(incident, inputs[-1][0]) if inputs else None
+
+
+def latest_configuration(incident: Incident) -> StateFile | None:
+    """Return the newest CIB that names nodes, with or without their state."""
+    found = (state for state in _gathered(incident) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
+    return max(found, key=lambda state: _version(state.root), default=None)
+
+
+def state_at(incident: Incident, time_us: int) -> StateFile | None:
+    """Return the scheduler's last input up to a time."""
+    before = [entry for entry in scheduler_inputs(incident) if entry[0] <= time_us]
+    for found_us, file in reversed(before):
+        root = incident.cibs[file]()
+        if root is not None and _has_state(root):
+            return StateFile(file, found_us, root)
+    return None
+
+
+def _gathered(incident: Incident) -> Iterator[StateFile]:
+    for snapshot in incident.snapshots:
+        if snapshot.format == "cib" and snapshot.time_us is None and snapshot.file in incident.cibs:
+            root = incident.cibs[snapshot.file]()
+            if root is not None:
+                yield StateFile(snapshot.file, None, root)
+
+
+def _has_state(root: Element) -> bool:
+    return any(children(child(root, "status"), "node_state"))
+
+
+def _version(root: Element) -> tuple[int, ...]:
+    return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION)
+
+
+def evaluated(incident: Incident, state: StateFile) -> Evaluated:
+    """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
+    from ha_report.placement.schedule import evaluate, situation_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+    return Evaluated(state.file, state.time_us, situation_of(*evaluate(state.root, time_of(incident, state))))
+
+
+def time_of(incident: Incident, state: StateFile) -> datetime | None:
+    """Return the time of a CIB, or the last time in the files; rules on the time of day go by local time."""
+    time_us = state.time_us or max([incident.window_us[1] or 0, *(each.time_us or 0 for each in incident.snapshots)])
+    return instant(time_us).astimezone(incident.zone) if time_us else None
+
+
+@per_incident
+def latest(incident: Incident) -> Evaluated | None:
+    """Return the evaluation of the newest state; None if no file has one."""
+    state = latest_state(incident)
+    return evaluated(incident, state) if state is not None else None
+
+
+class Scheduled(NamedTuple):
+    """The latest CIB as the scheduler reads it."""
+
+    file: str
+    moment: ClusterModel
+    has_state: bool
+
+    def source(self, line: int | None) -> Source | None:
+        """Return a line of its file."""
+        return Source(self.file, line) if line else None
+
+
+@per_incident
+def scheduled(incident: Incident) -> Scheduled | None:
+    """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
+    if state := latest(incident):
+        return Scheduled(state.file, state.situation.moment, has_state=True)
+    for file, read in reversed(incident.cibs.items()):
+        if (root := read()) is not None:
+            from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+            return Scheduled(file, evaluate(root)[0], has_state=False)
+    return None
+
+
+def up_to_date(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+    """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
+    return [_stopped(answer) if _has_stopped(incident, answer) else answer for answer in answers]
+
+
+def _has_stopped(incident: Incident, answer: PlacementAnswer) -> bool:
+    names = primitives_in(incident, answer.resource)
+    return answer.verdict == NodeVerdict.RUNS and any(
+        answer.node in whereabouts(incident, name).stopped for name in names
+    )
+
+
+def _stopped(answer: PlacementAnswer) -> PlacementAnswer:
+    if not answer.stays:  # the reasons for which the cluster took it away
+        return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
+    reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
+    return answer._replace(verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))

@@ -1,0 +1,99 @@
+"""Why an instance of a promotable clone is not promoted on its node."""
+
+from collections.abc import Callable, Iterator
+
+from ha_report.incident.cluster_config.constraint_graph import BY_DRBD, LEFT_BY_MOVES
+from ha_report.incident.model.core import base_name
+from ha_report.incident.wording.phrases import listed
+from ha_report.placement.assignment.promotion import promotion_score
+from ha_report.placement.cib.constraints import has_ticket
+from ha_report.placement.cib.resources import role_of
+from ha_report.placement.cib.values import INFINITY, line_of
+from ha_report.placement.model import Node, Resource, Role, holders
+from ha_report.placement.reasons.dependencies import waiting_reason
+from ha_report.placement.reasons.limits import rule_reasons
+from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
+from ha_report.placement.reasons.settings import holder_of
+from ha_report.translation import Phrase
+
+
+def promotion_reasons(
+    situation: Situation, resource: Resource, node: Node, explain_all: Callable[[Resource], tuple[Reason, ...]]
+) -> Iterator[Reason]:
+    """Yield why an instance on a node is not promoted, the most lasting reason first."""
+    name, target = shown_name(resource), resource.meta.get("target-role")
+    if not resource.top.promotable or resource.next_role == Role.PROMOTED:
+        return
+    if role_of(target) == Role.UNPROMOTED:
+        text = Phrase(
+            "{resource} is configured not to be promoted (target-role={role})", resource=name, role=str(target)
+        )
+        holder = shown_name(holder_of(resource, "target-role"))
+        yield Reason("not-to-be-promoted", text, line_of(target), resource=holder, name="target-role")
+    banned = list(_banned(situation, resource, node))
+    yield from banned
+    if resource in situation.blocks.promotions:
+        yield waiting_reason(situation.blocks.promotions[resource], resource, explain_all)
+    if not banned:  # a ban takes the score away, too
+        yield from _by_score(resource, node)
+
+
+def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Reason]:
+    for holder in holders(resource):
+        for location in holder.locations:
+            if location.role == Role.PROMOTED and location.scores.get(node.id, 0) <= -INFINITY:
+                text = Phrase(
+                    "The constraint {id} forbids promoting {resource} on {node}",
+                    id=location.id,
+                    resource=shown_name(holder),
+                    node=node.name,
+                )
+                clause = Phrase("{id} forbids promotion on {node}", id=location.id, node=node.name)
+                is_generated = location.id.startswith(LEFT_BY_MOVES) or location.id.startswith(BY_DRBD)
+                because = () if is_generated else rule_reasons(situation.moment, location, node)
+                ban = Reason("promotion-ban", text, location.line, location.id, shown_name(holder), node.name)
+                yield ban._replace(because=because, clause=clause)
+        for ticket in holder.tickets:
+            if ticket.role == Role.PROMOTED and not has_ticket(situation.moment, ticket.ticket):
+                text = Phrase(
+                    "{resource} needs the ticket {ticket} to be promoted, and it is not active at this site",
+                    resource=shown_name(holder),
+                    ticket=ticket.ticket,
+                )
+                yield Reason("ticket", text, ticket.line, ticket.id, shown_name(holder), name=ticket.ticket)
+
+
+def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
+    name, clone = shown_name(resource), resource.top
+    same = [part for part in clone.walk() if not part.children and base_name(part.id) == base_name(resource.id)]
+    promoted = [each.assigned_to.name for each in same if each.next_role == Role.PROMOTED and each.assigned_to]
+    score = promotion_score(resource, node)
+    if score is not None and score < 0:
+        text = Phrase(
+            "The agent of {resource} has set the promotion score of {node} to {score}, and the cluster promotes no instance"
+            " with a negative one",
+            resource=name,
+            node=node.name,
+            score=str(score),
+        )
+        line = line_of(node.attributes.get(f"master-{name}")) or clone.element.line
+        clause = Phrase("its promotion score is {score} on {node}", score=shown_score(score), node=node.name)
+        yield Reason("no-promotion-score", text, line, resource=name, node=node.name, value=str(score), clause=clause)
+    elif score is None:
+        text = Phrase(
+            "The agent of {resource} has not set a promotion score for {node} (attribute master-{resource}), so the cluster"
+            " does not promote it there",
+            resource=name,
+            node=node.name,
+        )
+        clause = Phrase("its agent has set no promotion score on {node}", node=node.name)
+        yield Reason("no-promotion-score", text, clone.element.line, resource=name, node=node.name, clause=clause)
+    elif len(promoted) >= clone.promoted_max and promoted:
+        text = Phrase.counted(
+            "{clone} is limited to {count} promoted instance, and {nodes} has the higher promotion score",
+            "{clone} is limited to {count} promoted instances, and {nodes} have higher promotion scores",
+            clone.promoted_max,
+            clone=clone.id,
+            nodes=listed(promoted),
+        )
+        yield Reason("promoted-max", text, clone.element.line, resource=clone.id, name="promoted-max")

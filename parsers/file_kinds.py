@@ -1,0 +1,268 @@
+"""Recognises the files of a bundle, and says how each is to be read."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from pathlib import Path
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.service_logs import COLLECTED
+from ha_report.incident.model.core import CLUSTER_STOPPED, InputFile
+from ha_report.times import SECOND
+from parsers import bundle_layouts
+from parsers.logs.collector_noise import answers_among
+from parsers.logs.parsed_log import ParsedLog
+from parsers.logs.year_and_zone import Clues
+from parsers.readers_by_format import SYSTEM_READERS, TITLE, system_format
+from parsers.recognise import (
+    CLUSTER_CONF,
+    MANIFEST,
+    OWN_FILES,
+    formats_in,
+    has_sections,
+    is_cluster_stopped,
+    is_document,
+    is_json,
+    is_own_report,
+    text_format,
+    xml_format,
+)
+from parsers.source_files import Bundle, FoundFile
+from parsers.status.recognise import looks_like
+from parsers.text import journal_file
+from parsers.text.dates import end_of_journal, latest_date, utc_offset
+from parsers.text.file_head import BINARY, read_head
+from parsers.text.forms.html_page import HTML_PAGE
+from parsers.text.forms.wrapped import looks_wrapped
+from parsers.text.restored_text import RestoredText, restore
+
+OWN_REPORT = "written by ha-report"
+HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
+_DATE_SECTION = when_used(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
+_LINE = when_used(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
+_ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
+
+
+@dataclass(eq=False)
+class BundleFile:
+    """A file that is being read, and what is known of it so far."""
+
+    found: FoundFile
+    input: InputFile  # its entry in the report
+    head: str = ""  # the beginning of its text
+    log: ParsedLog | None = None  # None if it is not read as a log
+    has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
+    clues: Clues = field(default_factory=Clues)
+    layout_node: str | None = None  # its node according to the bundle's layout
+    restored: RestoredText | None = None  # its text, if the file is not plain text
+    looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
+    is_journal: bool = False  # it is a binary journal, and its text is journalctl's
+    journal_damage: str | None = None  # why that text is not all of it
+
+    @property
+    def is_document(self) -> bool:
+        """Whether it contains a snapshot or facts; a log of supportconfig only looks so, by its headings."""
+        if self.input.format in SYSTEM_READERS:
+            return True
+        return self.found.kind != bundle_layouts.LOG and (
+            self.has_snapshot or is_document(self.head, self.input.format)
+        )
+
+    @property
+    def host_folder(self) -> str | None:
+        """The folder of a file about a single host, such as its addresses: only the folder names the host."""
+        return self.found.folders[-1] if self.input.format in _ABOUT_ITS_HOST and self.found.folders else None
+
+    @property
+    def has_viewer_times(self) -> bool:
+        """Whether the times of its lines are in the zone of a log viewer, or in the journal's UTC."""
+        return self.restored is not None and (self.restored.export.has_viewer_times or bool(self.journal_form))
+
+    @property
+    def journal_form(self) -> str | None:
+        """The output format of journalctl from which its text was restored, if it was."""
+        forms = self.restored.forms if self.restored else ()
+        return next((form for form in forms if form.startswith("journal-")), None)
+
+    def modified_us(self) -> int:
+        """Return when the file was last written, in naive local time; the present if that is unknown."""
+        try:
+            moment = datetime.fromtimestamp(self.found.path.stat().st_mtime).astimezone()
+        except (OSError, OverflowError, ValueError):
+            return int(datetime.now(timezone.utc).timestamp()) * SECOND
+        return int(moment.timestamp() + (moment.utcoffset() or moment - moment).total_seconds()) * SECOND
+
+
+def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
+    """Return a file with its format, as far as its beginning shows it, and the reason if it is not read.
+
+    If its text has to be restored, that is written to the folder `scratch`.
+    """
+    file = BundleFile(found, InputFile(path=found.name))
+    reason = found.unreadable or (f"the same file as {found.same_as}" if found.same_as else None)
+    file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
+    if file.input.skipped is None:
+        _recognise(file)
+    return file
+
+
+def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: bool) -> str | None:
+    """Set the head of a file that has text; return the reason if it has none."""
+    path = file.found.path
+    head, reason = read_head(path)
+    if head.startswith(journal_file.SIGNATURE):
+        text, reason = journal_file.convert(path, scratch if converts_journals else None)
+        if text is None:
+            return reason
+        file.found = file.found._replace(path=text, kind=bundle_layouts.LOG)
+        file.is_journal, file.journal_damage = True, reason
+        file.head = read_head(text)[0].decode("utf-8", "replace")
+        return None
+    reason = OWN_REPORT if reason is None and is_own_report(head) else reason
+    # The pages and JSON in a service's configuration, which our collector gives a title, are not its form.
+    may_have_form = head and reason in (None, BINARY) and not head.startswith(TITLE)
+    if scratch and may_have_form and (restored := restore(path, head, scratch)):
+        file.restored, file.found = restored, file.found._replace(path=restored.path)
+        head, reason = read_head(restored.path)
+        reason = reason if head else "contains only NUL bytes"
+    file.head = head.decode("utf-8", "replace") if reason is None else ""
+    return reason
+
+
+def _recognise(file: BundleFile) -> None:
+    """Set the format of a text: the one that its layout names, else by its content."""
+    kind = file.found.kind
+    if kind in (bundle_layouts.BY_CONTENT, bundle_layouts.OUTPUT):
+        kind = system_format(file.head) or kind
+    if kind not in bundle_layouts.NO_FORMATS:
+        file.input.format = kind
+        return
+    if kind == bundle_layouts.LOG:
+        file.log = ParsedLog(file.input)
+        return
+    if is_cluster_stopped(file.head) and not looks_like(file.head):
+        file.input.format = CLUSTER_STOPPED
+        return
+    file.input.format = xml_format(file.head)
+    if file.input.format == "html":
+        file.input.skipped = HTML
+    elif file.input.format is not None:
+        file.has_snapshot = file.input.format != CLUSTER_CONF
+    elif is_json(file.head) and formats_in(file.head, (MANIFEST,)):
+        file.input.format = MANIFEST  # it quotes the errors of commands, which are no lines of a log
+    elif is_json(file.head):
+        file.input.skipped = "JSON: neither a log nor an output of crm_mon"
+    else:
+        file.has_snapshot = looks_like(file.head)
+        file.log = ParsedLog(file.input)
+        is_output = file.has_snapshot or file.found.name.endswith(COLLECTED)  # systemctl status indents its lines
+        file.looks_wrapped = not is_output and looks_wrapped(file.head)
+
+
+def skip_own_reports(files: Sequence[BundleFile]) -> None:
+    """Skip earlier reports of ha-report, since they quote the lines of the other files."""
+    report_folders = {
+        file.found.folders for file in files if file.input.skipped == OWN_REPORT or file.input.format == MANIFEST
+    }
+    for file in files:
+        if file.found.folders in report_folders and file.found.path.name in OWN_FILES:
+            file.log, file.has_snapshot, file.restored, file.head = None, False, None, ""
+            file.input.format, file.input.skipped = None, OWN_REPORT
+
+
+def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
+    """Set the node that the layout of a bundle shows; return notes on the programs that collected them."""
+    of_one_node: dict[Bundle, list[BundleFile]] = {}
+    others: set[bundle_layouts.Layout] = set()
+    for file in files:
+        bundle = next((bundle for bundle in reversed(file.found.bundles) if bundle.layout.node), None)
+        if bundle is not None:
+            of_one_node.setdefault(bundle, []).append(file)
+        else:
+            others.update(bundle.layout for bundle in file.found.bundles)
+    notes = [f"{name}: gathered by {layout.name}" for layout in bundle_layouts.LAYOUTS if layout in others][:1]
+    for bundle, own_files in of_one_node.items():
+        node = _node_of(bundle.layout, own_files)
+        for file in own_files:
+            file.layout_node = node
+        notes.append(f"{Path(name, bundle.folder)}: gathered by {bundle.layout.name}" + (f" on {node}" if node else ""))
+    return notes
+
+
+def _node_of(layout: bundle_layouts.Layout, files: Sequence[BundleFile]) -> str | None:
+    path, name = layout.node or ("", "")
+    matches = (re.search(name, file.head, re.MULTILINE) for file in files if re.fullmatch(path, file.found.name))
+    return next((match[1] for match in matches if match), None)
+
+
+def drop_answers(file: BundleFile, log: ParsedLog) -> None:
+    """Keep of a collector's output only the lines that it quotes from a log, which have a time.
+
+    A status is an exception: what it says is about the cluster.
+    """
+    if file.found.kind == bundle_layouts.OUTPUT and not file.has_snapshot:
+        log.keep([index for index, time_us in enumerate(log.times) if time_us is not None])
+        file.input.events = len(log.times)
+        if log.first is None:
+            file.input.undecoded, file.input.undecoded_count = [], 0
+    elif None in log.times and has_sections(file.head):
+        untimed = {line for line, time_us in zip(log.lines, log.times, strict=True) if time_us is None}
+        answers = answers_among(untimed, file.found.path)
+        log.keep([index for index, line in enumerate(log.lines) if line not in answers])
+        file.input.events = len(log.times)
+
+
+def name_log_format(file: BundleFile) -> None:
+    """Name the format of a file that was read as a log, which it may not be."""
+    entry = file.input
+    if file.journal_form:
+        entry.format = file.journal_form
+    elif file.has_snapshot:
+        entry.format = "crm_mon-text" if entry.format in (None, "dated") else f"crm_mon-text, {entry.format}"
+    elif entry.format in (None, "dated", "headless") and not entry.events:
+        entry.format = text_format(file.head) or (entry.format if entry.format == "headless" else None)
+    elif entry.format is None:
+        entry.format = "headless"
+
+
+def add_text_clues(file: BundleFile) -> None:
+    """Add the dates and the zone in a file that is not a log."""
+    kind = file.found.kind
+    if file.is_journal:
+        file.clues.offsets.clear()  # a journal stores no zone
+    elif kind in (bundle_layouts.UNAME, bundle_layouts.UTC_DATE):
+        file.input.format = kind
+    elif kind == bundle_layouts.SECTIONS:
+        date = "".join(_DATE_SECTION.findall(file.head))
+        file.clues.add([latest_date(date)], [utc_offset(date)])
+    elif file.input.format not in SYSTEM_READERS:  # their times may be years old
+        _add_clues_of_head(file)
+        end_us, offset = end_of_journal(file.head)
+        file.clues.add([end_us], [offset])
+
+
+def _add_clues_of_head(file: BundleFile) -> None:
+    if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
+        file.clues.add([latest_date(file.head)], [])
+    if file.restored is not None:
+        file.clues.add(file.restored.export.dates, file.restored.export.offsets)
+    if file.input.format is None and file.head:
+        file.clues.add([], [utc_offset(file.head[:400])])
+        if file.clues.offsets:
+            file.input.format = "date"
+
+
+def add_original_size(file: BundleFile) -> None:
+    """Set the size, the lines and the damage of a restored file to those of the original."""
+    file.input.skipped = file.input.skipped or file.journal_damage
+    if file.restored is None or not file.input.bytes:
+        return
+    if HTML_PAGE.name in file.restored.forms and file.input.format is None and not file.input.events:
+        file.input.skipped = HTML
+    if file.input.skipped:
+        original = file.restored.lines.original
+        file.input.skipped = _LINE.sub(lambda number: str(original(int(number[0]))), file.input.skipped)
+    file.input.bytes, file.input.lines = file.restored.size.bytes, file.restored.size.lines
+    if file.restored.size.damage:
+        file.input.skipped = f"not read to its end: {file.restored.size.damage}"

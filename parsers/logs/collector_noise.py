@@ -1,0 +1,58 @@
+"""Finds the lines that other collectors caused, which are no events of the incident.
+
+The mark is logged in tools/report.collector.in of Pacemaker; a bundle of 1.1.19 shows the pacemakerd after it.
+"""
+
+from bisect import bisect_left, bisect_right, insort
+from collections import Counter, defaultdict
+from collections.abc import Collection
+from contextlib import suppress
+from itertools import islice
+from pathlib import Path
+
+from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Readings
+from ha_report.incident.model.core import Event
+from ha_report.incident.tolerances import ONE_GATHERING
+
+# Commands that print messages of the incident, often without a time.
+_WITH_MESSAGES = when_used(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
+_MARK = "gathering-began"
+# What a pacemakerd logs beside a running one, and where corosync is stopped.
+_NOT_STARTED = when_used(r"is already active|cmap connection setup failed|Cluster Configuration Database")
+
+
+def answers_among(lines: Collection[int], path: Path) -> set[int]:
+    """Return those lines of a file of supportconfig that one of its commands printed in answer."""
+    found, heading, is_answer = set(), b"", False
+    with suppress(*DAMAGE), opened(path) as stream:
+        for number, line in enumerate(islice(stream, max(lines, default=0)), start=1):
+            if line.startswith(b"#==["):
+                heading = line
+            elif heading:
+                heading, is_answer = b"", b"Command" in heading and not _WITH_MESSAGES.search(line)
+            elif is_answer and number in lines:
+                found.add(number)
+    return found
+
+
+def drop_run_of_crm_report(readings: Readings) -> None:
+    """Remove the mark that crm_report logs on a node, and the complaints of the pacemakerd that follows it."""
+    marks: dict[str | None, list[int]] = defaultdict(list)
+    for event in readings.events:
+        if event.kind == _MARK:
+            insort(marks[event.writer], event.time_us or 0)
+    if not marks:
+        return
+    caused = {event for event in readings.events if event.kind == _MARK or _follows(marks[event.writer], event)}
+    readings.events = [event for event in readings.events if event not in caused]
+    counts = Counter(event.file for event in caused)
+    for entry in readings.inputs:
+        entry.events -= counts[entry.path]
+
+
+def _follows(marks_us: list[int], event: Event) -> bool:
+    if event.program != "pacemakerd" or event.time_us is None or not _NOT_STARTED.search(event.text):
+        return False
+    return bisect_left(marks_us, event.time_us - ONE_GATHERING) < bisect_right(marks_us, event.time_us)

@@ -1,0 +1,113 @@
+"""Summer time: tells the two passes of the hour that autumn repeats apart, and finds a change in logs of no known zone."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import datetime, timedelta, tzinfo
+from itertools import islice, pairwise
+from operator import sub
+from pathlib import Path
+from typing import NamedTuple
+
+from ha_report.files.compression import DAMAGE, opened
+from ha_report.incident.tolerances import IDLE_LOG, LOG_LINES_APART
+from ha_report.times import SECOND, instant, named_zone
+from parsers.logs.clock import LineTime, timed_lines
+from parsers.text.plain_text import plain
+
+HOUR = 3600 * SECOND
+_MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # in or after which the zones below change
+# One zone for each of the common rules and offsets.
+_ZONES = (
+    "Europe/Berlin", "Europe/London", "Europe/Helsinki", "America/New_York", "America/Chicago", "America/Denver",
+    "America/Los_Angeles", "America/Halifax", "America/Anchorage", "America/Santiago", "Australia/Sydney",
+    "Australia/Adelaide", "Pacific/Auckland", "Asia/Jerusalem", "Africa/Cairo",
+)  # fmt: skip
+
+
+def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], int]) -> Iterator[int]:
+    """Yield the instants of a log's lines, given those that take each repeated hour for its first pass.
+
+    `repeated_after` returns how much later the clock shows the same time again; 0 if it does not.
+    """
+    latest, is_second = 0, False
+    for time_us in times_us:
+        later_us = repeated_after(time_us)
+        if not later_us or abs(time_us - latest) > later_us:
+            latest, is_second = time_us, False
+        elif time_us < latest - LOG_LINES_APART:
+            latest, is_second = time_us, True
+        elif is_second and time_us > latest + later_us - LOG_LINES_APART:  # of the first pass, and written late
+            yield time_us
+            continue
+        latest = max(latest, time_us)
+        yield time_us + later_us * is_second
+
+
+def moments_of_lines(path: Path, first: int, last: int) -> Iterator[tuple[int, LineTime]]:
+    """Yield the number and the time of each line from `first` to `last` that has a time without a zone."""
+    with suppress(*DAMAGE), opened(path) as file:
+        lines = (plain(raw.decode("utf-8", "replace")) for raw in islice(file, first - 1, last))
+        yield from ((first + index, moment) for index, _, moment, _ in timed_lines(lines) if not moment.absolute)
+
+
+class SecondPass(tzinfo):
+    """A zone in which a time of the repeated hour means its second pass: for a status that was taken after the logs."""
+
+    def __init__(self, zone: tzinfo) -> None:
+        self._zone = zone
+
+    def utcoffset(self, time: datetime | None) -> timedelta | None:
+        """Return the offset of the later reading."""
+        return self._zone.utcoffset(self._later(time))
+
+    def dst(self, time: datetime | None) -> timedelta | None:
+        """Return the part of that offset which is summer time."""
+        return self._zone.dst(self._later(time))
+
+    def tzname(self, time: datetime | None) -> str | None:
+        """Return the name of that offset."""
+        return self._zone.tzname(self._later(time))
+
+    def _later(self, time: datetime | None) -> datetime | None:
+        return None if time is None else time.replace(tzinfo=self._zone, fold=1)
+
+
+class ClockChange(NamedTuple):
+    """A change to or from summer time that logs show."""
+
+    name: str  # of a zone that changes then
+    zone: tzinfo
+    offsets: frozenset[timedelta | None]  # before and after
+    skipped: tuple[int, int] | None  # naive times between which no clock of the zone shows anything
+
+
+def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
+    """Yield the zones whose clocks change between two lines with these naive times."""
+    before, middle, after = (
+        instant(time_us).replace(tzinfo=None) for time_us in (before_us, (before_us + after_us) // 2, after_us)
+    )
+    for name in _ZONES if before.month in _MONTHS else ():
+        zone = named_zone(name)
+        offsets = frozenset(
+            time.replace(tzinfo=zone, fold=fold).utcoffset() for fold, time in enumerate((before, after))
+        )
+        if zone is None or len(offsets) == 1:
+            continue
+        from dateutil import tz  # noqa: PLC0415 - few logs have a change of the clock
+
+        if after < before and all(tz.datetime_ambiguous(time, zone) for time in (before, after)):
+            yield ClockChange(name, zone, offsets, None)
+        elif [tz.datetime_exists(time, zone) for time in (before, middle, after)] == [True, False, True]:
+            hour_us = (before_us + after_us) // 2 // HOUR * HOUR
+            yield ClockChange(name, zone, offsets, (hour_us, hour_us + HOUR))
+
+
+def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
+    """Yield the neighbours among naive times between which the clocks may have changed."""
+    if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - IDLE_LOG:
+        return
+    for before_us, after_us in pairwise(times_us):
+        if before_us != after_us and before_us // HOUR % 24 in _HOURS:
+            step_us = after_us - before_us
+            if 0 <= step_us - HOUR <= IDLE_LOG or 0 <= step_us + HOUR <= IDLE_LOG:
+                yield before_us, after_us

@@ -1,0 +1,156 @@
+"""Splits log lines into header, time and message, with a cache: in a long log few headers differ but in their time.
+
+One regular expression finds the time of a line, and another its message.  The header's fields are taken from their
+groups, once for each distinct header.
+"""
+
+from dataclasses import dataclass
+from functools import lru_cache
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model.core import LineFields
+from ha_report.numerals import whole_number
+from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, LogTimestamp
+from parsers.text.dates import MONTHS, offset_s
+
+_TIME_OF_DAY = when_used(r"\d\d:\d\d:\d\d")
+_FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.has_time)
+# Text before the log line itself: grep's file name and line number, a mail's ">", a priority that some loggers write.
+_PREFIX = when_used(
+    r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
+    r"(?=[A-Z][a-z]{2} [ \d]\d \d\d:|\d{4}[-/]\d\d[-/]\d\d[T_ ]|[\w.-]{1,80}\([^()\s]{1,80}\)\[\d|<\d{1,3}>1 )"
+)
+_OWN_LABEL = when_used(
+    r"^[a-zA-Z]+(?<!\wError)(?<!Exception):\s+(?=\S)"
+)  # a level of the program's own, or its name once more
+# These match lines of other formats too, so the others are always tried first.
+_CATCH_ALL = ("dated", "headless", "hostless")
+_LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
+_OF_POSTGRESQL = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
+_PID_DIGITS = 9
+_STAMPS = tuple(map(when_used, STAMPS))
+_MOST_CACHED = 10_000  # headers; a log of connections has a new pid in each
+
+
+@dataclass(eq=False)
+class LineHeader:
+    """The fields before a message, except the time.  All lines with the same header share one object."""
+
+    format: str  # name of the row that matched
+    host: str | None = None
+    program: str | None = None
+    instance: str | None = None
+    level: str | None = None
+    pid: int | None = None
+    offset_s: int | None = None  # of the time's zone, seconds east of UTC
+
+
+UNKNOWN = LineHeader("unknown")
+_HEADERS: dict[tuple[str, str, str], LineHeader] = {}  # of all logs: by format, and the text before and after the time
+LineParts = tuple[LineHeader, str | None, str | None, str]  # header, time to the second, its fraction, message
+AroundTime = tuple[str, str, str]  # format of a line, and its text before and after the time
+
+
+class LineReader:
+    """Splits lines, trying first the format that matched the line before."""
+
+    def __init__(self) -> None:
+        self._last_format = FORMATS[0]
+
+    def split_at_time(self, text: str) -> tuple[AroundTime | None, str | None, str | None]:
+        """Return the text around the time, the time to the second, and its fraction, by the last format that matched.
+
+        Three times None if that format does not match.  Lines with the same text around their time have the same content.
+        """
+        row = self._last_format
+        if row.name in _CATCH_ALL or (match := row.time.match(text)) is None:
+            return None, None, None
+        before, second, fraction = match.group("before", "second", "fraction")
+        return (row.name, before, text[match.end() :]), second, fraction
+
+    def split_as_before(self, text: str) -> LineParts | None:
+        """Return the parts of `text` if the last format that matched does so again."""
+        return None if self._last_format.name in _CATCH_ALL else _parts(self._last_format, text)
+
+    def split(self, text: str) -> LineParts:
+        """Return the parts of `text`; a line of no known format is all message."""
+        if parts := self.split_as_before(text):
+            return parts
+        text = text[prefix.end() :] if (prefix := _PREFIX.match(text)) else text
+        for row in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
+            if row.marker in text and (parts := _parts(row, text)):
+                self._last_format = row
+                return parts
+        return UNKNOWN, None, None, text
+
+    def read(self, text: str) -> LogLine:
+        """Return all fields of a line."""
+        header, second, fraction, message = self.split(text)
+        stamp = parse_stamp(second, fraction, header.offset_s) if second else None
+        return LogLine(
+            stamp, header.host, header.program, header.instance, header.level, message, header.format, header.pid
+        )
+
+
+def _parts(row: LineFormat, text: str) -> LineParts | None:
+    time = row.time.match(text)
+    if time is None or (after := row.after.match(text, time.end())) is None:
+        return None
+    before, second, fraction = time.group("before", "second", "fraction")
+    key = row.name, before, text[time.end() : after.start("message")]
+    header = _HEADERS.get(key)
+    if header is None:
+        if len(_HEADERS) >= _MOST_CACHED:
+            _HEADERS.clear()
+        header = _HEADERS[key] = header_of(row, time.groupdict() | after.groupdict())
+    return header, second or None, fraction, after["message"].strip()
+
+
+def fields_of(text: str) -> LineFields:
+    """Return the fields of one line; if it has no known format, those of what is left of a header."""
+    text = text.lstrip("> \t")
+    header, second, _, message = LineReader().split(text)
+    if header.program is None and (rest := REST_OF_HEADER.match(message)):
+        level = _level(rest["level"]) or header.level
+        header = LineHeader(header.format, header.host, rest["program"], rest["instance"], level)
+        message = rest["message"]
+    if header.program in _OF_POSTGRESQL:  # its zone and level stand where syslog has host and program
+        return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
+    if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
+        message = _OWN_LABEL.sub("", message)
+    return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
+
+
+def header_of(row: LineFormat, groups: dict[str, str | None]) -> LineHeader:
+    """Return the header of a line in which the expressions of `row` have found `groups`."""
+    get = groups.get
+    level, pid = _level(get("level")), whole_number(get("pid"), _PID_DIGITS)
+    return LineHeader(row.name, get("host"), get("program"), get("instance"), level, pid, offset_s(get("zone")))
+
+
+def _level(word: str | None) -> str | None:
+    return word and _LEVELS.get(word.lower(), word.lower())
+
+
+def parse_stamp(text: str, fraction: str | None = None, offset: int | None = None) -> LogTimestamp | None:
+    """Return the time in "Nov 23 02:01:35" or the like; None for a time that no clock shows."""
+    match = next((match for stamp in _STAMPS if (match := stamp.fullmatch(text))), None)
+    if match is None:
+        return None
+    part = match.groupdict()
+    month = int(part["month"]) if "month" in part else MONTHS.get(part["mon"].rstrip("."), 0)
+    day, hms = int(part["day"]), part["hms"]
+    hour, minute, second = int(hms[:2]), int(hms[3:5]), int(hms[6:])
+    if not (month in range(1, 13) and day in range(1, 32)):
+        return None
+    if not (hour in range(24) and minute in range(60) and second in range(61)):  # 60 is a leap second
+        return None
+    year = int(part["year"] or 0)
+    stamp = LogTimestamp(year, month, day, hour * 3600 + minute * 60 + second, microseconds(fraction), offset)
+    return stamp if year in YEARS or not year else None
+
+
+@lru_cache(maxsize=4096)
+def microseconds(fraction: str | None) -> int:
+    """Return the microseconds in the digits of a second's fraction."""
+    return int(fraction[:6].ljust(6, "0")) if fraction else 0

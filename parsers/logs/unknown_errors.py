@@ -1,0 +1,136 @@
+"""Keeps grave lines that no pattern row knows, so that the diagnosis can look for their meaning or quote them.
+
+Levels are those of syslog(3).  Several programs write none into syslog: corosync's logsys puts the name of a subsystem there
+instead (exec/logsys.c: "[TOTEM ] "), and corosync-qdevice, corosync-qnetd and booth only their text.  Of those the words decide.
+"""
+
+import re
+from fnmatch import fnmatchcase
+
+from ha_report.files.safe_regex import when_used
+from ha_report.knowledge.base import decisive_words, site
+from parsers.logs.line_headers import LineHeader
+
+DAEMONS = frozenset(
+    "crmd pengine tengine lrmd attrd cib stonithd stonith-ng ccm heartbeat pacemakerd pacemaker_remoted pacemaker-remoted"
+    " pacemaker-controld pacemaker-schedulerd pacemaker-execd pacemaker-attrd pacemaker-based pacemaker-fenced"
+    " corosync corosync-qdevice corosync-qnetd openais dlm_controld sbd boothd boothd-site boothd-arbitrator pcsd pcs crm crmsh stonith"
+    " fenced fence_manual cman aisexec gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
+)
+
+GRAVE = ("error", "crit")  # as parsers.logs.line_headers names them; emerg and alert are crit there
+
+# Texts that lines of interest hold, whatever else they say.
+ANCHORS = (
+    *(f"{level}:".encode() for level in ("WARNING", "ERROR", "CRIT", "EMERG", "ALERT", "error", "crit", "emerg", "alert")),
+    *(f"[{subsystem}]".encode() for subsystem in ("TOTEM ", "KNET  ", "MAIN  ", "QUORUM", "VOTEQ ", "CMAP  ", "CFG   ", "QB    ")),
+    b"corosync-qdevice[", b"corosync-qnetd[", b"boothd", b" sbd[", b"dlm_controld[", b"qdiskd[", b"rgmanager[",
+    b"clurgmgrd", b" fenced[", b"parse error", b"parser error",
+    *(words.encode() for words in decisive_words()),
+    b" fence_", b"/fence_", b"; COMMAND=",
+)  # fmt: skip
+
+# At the level debug the executor logs each run of each monitor.  One that succeeded within a second tells nothing.
+ROUTINE_MONITOR = when_used(
+    rb"debug: +(?:\w+:\s+)?(?:\S+_monitor_[1-9]\d*\[\d+\] exited with status 0\b"
+    rb"|\S+ monitor \(call \d+, PID \d+\) exited with status 0 \(execution time (?:\d{1,3}ms|0s)"
+    rb"|finished - rsc:\S+ action:monitor call_id:\d+ pid:\d+ exit-code:0 exec-time:\d{1,3}ms)"
+)
+
+_SEARCHED = 2048  # characters of a message, for a site's symptoms
+OF_AGENTS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
+FENCE_AGENT = "fence_"  # how their names begin; they write to syslog without a level (lib/fencing.py of fence-agents)
+_WITHOUT_LEVEL = frozenset(
+    "corosync corosync-qdevice corosync-qnetd dlm_controld boothd boothd-site boothd-arbitrator booth sbd"
+    " fenced cman aisexec openais gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
+)
+# What corosync and Pacemaker put before a message: all that is left where the columns of a log were not copied.
+_SUBSYSTEM = when_used(
+    r"^\s*(?:(?:emerg|alert|crit|error|warning|notice|info|debug)\s+)?\[[A-Z]{2,6} *\] |^\s*pars(?:e|er) error"
+)
+_LEVEL = when_used(
+    r"^\s*(?:\d{4}/\d\d/\d\d_\d\d:\d\d:\d\d\s+)?(?:ERROR|CRIT|EMERG|ALERT|error|crit|emerg|alert|err):\s"
+)
+_TROUBLE = when_used(
+    r"err(?:or|no)\b|fail|can(?:not|'?t)\b|could ?n[o']t|could only|unable|\bnot?\b|\bnone\b|n't\b|invalid|illegal|refus|reject|denied|missing"
+    r"|too (?:long|short|old|many|few|big|small)|drop|ignor|discard|retransmit|exiting|unexpected|timed? ?out|timeout|expired"
+    r"|\bdown\b|\blost\b|corrupt|mismatch|differ|unknown|conflict|duplicate|already|denying|outdated|latency"
+    r"|wait for fencing|fence result \d+ pid \d+ result (?!0 )|killed|abort|requires|distrusted|unhealthy|unclean|offline|requested a|revok"
+    r"|incorrect|unsupported|misconfig|\bbad\b|\bmust\b|has to be|has been disabled|twice|evict|undead|older than|closed connection"
+    r"|changed since|short io|rebooting|to localhost|together with|works only|returned [1-9]|interface \[(?:127\.|::1\])",
+    re.IGNORECASE,
+)
+_AGENTS = frozenset(
+    # Agents of 1.0, whose lines in syslog do not name their resource; the common ones of resource-agents 3.9.
+    "IPaddr2 IPaddr IPsrcaddr IPv6addr Filesystem LVM Route apache pgsql mysql oracle db2 nfsserver exportfs iSCSITarget"
+    " iSCSILogicalUnit VirtualDomain Xen drbd ping pingd diskd Dummy Stateful SendArp MailTo Raid1 tomcat postfix named"
+    " haproxy nginx rabbitmq-cluster galera redis SAPInstance SAPDatabase SAPHana SAPHanaTopology VIPcheck sfex".split()
+)
+# Agents in Python, whose lines in syslog never name their resource (heartbeat/ocf.py of resource-agents).
+_PYTHON_AGENTS = frozenset(
+    "azure-events azure-events-az azure-sap-zone gcp-pd-move ibm-cloud-vpc-cr-vip ibm-cloud-vpc-move-fip"
+    " ibm-cloud-vpc-move-par powervs-move-ip powervs-subnet".split()
+)
+
+
+def kind_of(header: LineHeader, message: str) -> str | None:
+    """Return the kind of event that a line which no row knows is; None when it is none of the cluster's, or not grave."""
+    kind = _built_in_kind(header, message)
+    return (_kind_by_site(header, message) or kind) if kind in (None, "agent-warning") else kind
+
+
+def _kind_by_site(header: LineHeader, message: str) -> str | None:
+    """Return the kind of a line that one of the site's own symptoms matches, whatever its level."""
+    for row in site().symptoms:
+        of_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
+        of_daemon = row.programs and header.program in (None, *row.programs)
+        if (of_agent or of_daemon) and row.search(message[:_SEARCHED]):
+            return "agent-error" if of_agent else "daemon-warning"
+    return None
+
+
+def _is_agent(header: LineHeader, name: str) -> bool:
+    """Say whether an agent wrote a line; a name with * counts only for lines that name a resource."""
+    return header.program == name or bool(header.instance and fnmatchcase(header.program or "", name))
+
+
+def _built_in_kind(header: LineHeader, message: str) -> str | None:
+    if (header.program or "").startswith(FENCE_AGENT) and _TROUBLE.search(message):
+        return "agent-error"
+    if header.level in GRAVE:
+        return _grave_kind(header)
+    if header.level == "warning" and (header.instance or header.program in _PYTHON_AGENTS):
+        return "agent-warning"
+    if _speaks_of_trouble(header, message) or _is_decisive(header, message):
+        return "daemon-warning"
+    return None
+
+
+def is_own_line(header: LineHeader, kind: str) -> bool:
+    """Say whether a fence agent logged a line itself, in words that people also paste from a terminal, without a program."""
+    return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT)
+
+
+def _grave_kind(header: LineHeader) -> str | None:
+    if header.instance or header.format in ("agent", "ha-log-stonith"):
+        return "agent-error"
+    if header.program in DAEMONS or (header.program is None and header.format in ("qdevice", "headless")):
+        return "unexplained"
+    return "agent-error" if header.format == "ha-log" or header.program in _AGENTS | _PYTHON_AGENTS else None
+
+
+def _speaks_of_trouble(header: LineHeader, message: str) -> bool:
+    """Say whether a program whose levels tell little wrote of trouble; a line copied without its header may name a subsystem."""
+    if header.program is None:
+        return _LEVEL.match(message) is not None or (
+            _SUBSYSTEM.match(message) is not None and _TROUBLE.search(message) is not None
+        )
+    return header.program in _WITHOUT_LEVEL and header.level != "debug" and _TROUBLE.search(message) is not None
+
+
+def _is_decisive(header: LineHeader, message: str) -> bool:
+    known = (
+        header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "fence_kdump")
+        or header.program in DAEMONS
+    )
+    return known and any(map(message.__contains__, decisive_words()))

@@ -1,0 +1,96 @@
+"""Finds nodes whose logs are in another zone than those of their peers, by the events that both logged."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Hashable, Iterable, Mapping
+from typing import NamedTuple
+
+from ha_report.incident.model.core import Event
+from ha_report.incident.tolerances import REPEATED_EVENT_SKEW_S, UNIQUE_EVENT_SKEW_S
+from ha_report.times import SECOND
+from parsers.logs.clock import zone_difference_s
+
+_SHARED_KINDS = frozenset(
+    {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}
+)
+_MOST_REPEATS = 8  # of an event in the log of a node; one that is more frequent meets any time
+_FEWEST = 4  # events that can recur have to agree
+_MOST_NODES = 64  # corosync supports half as many; logs of more hosts are not compared
+
+_Times = dict[tuple[bool, Hashable], list[int]]  # by whether an event is unique, and what happened
+
+
+class Alignment(NamedTuple):
+    """By how much the times of a node have to be moved."""
+
+    node: str
+    peer: str  # with whose logs they agree then
+    shift_s: int
+    shared: int  # events that both logged
+
+
+def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignment]:
+    """Return how to move those of the `movable` nodes that share events with a peer; most by 0 seconds.
+
+    The other nodes stay, and so does the one that logged most where there are no others.
+    """
+    times = _times_by_node(events)
+    if len(times) > _MOST_NODES:
+        return []
+    waiting = sorted(times, key=lambda node: (node in movable, -len(times[node]), node))
+    shifts: dict[str, int] = {}
+    found: list[Alignment] = []
+    while waiting:
+        settled = [node for node in waiting if node not in movable] or waiting[:1]
+        shifts |= dict.fromkeys(settled, 0)
+        waiting = [node for node in waiting if node not in shifts]
+        for peer in settled:
+            for node in list(waiting):
+                if agreed := _difference(times[node], times[peer]):
+                    shifts[node] = shifts[peer] + agreed[0]
+                    found.append(Alignment(node, peer, shifts[node], agreed[1]))
+                    settled.append(node)
+                    waiting.remove(node)
+    return found
+
+
+def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
+    times: dict[str, _Times] = defaultdict(lambda: defaultdict(list))
+    for event in events:
+        if event.kind in _SHARED_KINDS and event.writer and event.time_us is not None:
+            known = times[event.writer][_what_happened(event)]
+            if len(known) <= _MOST_REPEATS and not (
+                known and abs(event.time_us - known[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
+            ):
+                known.append(event.time_us)
+    return times
+
+
+def _what_happened(event: Event) -> tuple[bool, Hashable]:
+    """Return whether an event happens only once, and what is the same in the lines of all nodes about it."""
+    if event.kind == "membership":  # corosync numbers its rings
+        return "new membership (" in event.text, (event.kind, event.value)
+    if event.kind == "attribute-changed":  # the value of last-failure is a time
+        return (event.reason or "").startswith("last-failure"), (event.node, event.reason, event.value)
+    if event.kind in ("action-requested", "operation-result"):  # the DC asks, and the node answers
+        return False, (event.node, event.resource, event.operation)
+    return False, (event.kind, event.node, event.value)
+
+
+def _difference(own: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) -> tuple[int, int] | None:
+    """Return the seconds to add to a node's times, and how many events agree then; None if that is not clear."""
+    votes: Counter[int] = Counter()
+    unique: set[int] = set()
+    for key in own.keys() & peer.keys():
+        if max(len(own[key]), len(peer[key])) > _MOST_REPEATS:
+            continue
+        steps = [theirs - ours for ours in own[key] for theirs in peer[key]]
+        if any(abs(step_us) <= UNIQUE_EVENT_SKEW_S * SECOND for step_us in steps):
+            return 0, 1
+        is_unique = key[0] and len(steps) == 1
+        differences = {
+            zone_difference_s(step_us, UNIQUE_EVENT_SKEW_S if is_unique else REPEATED_EVENT_SKEW_S) for step_us in steps
+        }
+        votes.update(filter(None, differences))
+        unique.update(filter(None, differences) if is_unique else ())
+    (best, count), (_, second) = [*votes.most_common(2), (0, 0), (0, 0)][:2]
+    return (best, count) if count > 2 * second and count >= (2 if best in unique else _FEWEST) else None

@@ -1,0 +1,169 @@
+"""Finds the files of a source that are to be read, and counts those that the layout of a known collector leaves unopened.
+
+A file that occurs twice, through a hard or symbolic link, is read once (hb_report links the files that all nodes share).
+"""
+
+import os
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator
+from functools import lru_cache
+from pathlib import Path
+from stat import S_ISREG
+from typing import NamedTuple
+
+from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
+
+_DEEPEST = 8  # folders of an archive, one in the other, in which a bundle is looked for
+
+
+class Bundle(NamedTuple):
+    """A folder that a known collector wrote."""
+
+    folder: str  # within the source, with a slash at its end; empty for the source itself
+    layout: Layout
+
+    def kind_of(self, path: str) -> str:
+        """Return what a file is, by its path within the source."""
+        return self.layout.kind_of(path[len(self.folder) :])
+
+    def part_with(self, path: str) -> str:
+        """Return the file or folder directly in the bundle that has `path`; a folder ends with a slash."""
+        return self.folder + "".join(path[len(self.folder) :].partition("/")[:2])
+
+
+class FoundFile(NamedTuple):
+    """A file to read."""
+
+    path: Path
+    name: str  # in the report
+    same_as: str | None = None  # name of an earlier file that is the same one, through a link
+    unreadable: str | None = None  # the reason why it cannot be opened
+    kind: str = BY_CONTENT  # what the layout says that it is
+    bundles: tuple[Bundle, ...] = ()  # in which it lies, outermost first
+
+    @property
+    def folders(self) -> tuple[str, ...]:
+        """The folders in its name, outermost first; one of them may be named after a node."""
+        return tuple(Path(self.name).parts[:-1])
+
+
+def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> Iterator[FoundFile]:
+    """Yield the files of `source`, a folder or a file, in order of their names; count the unrelated ones in `unopened`.
+
+    `name` is put before the names of a folder's files; it is empty if the folder is the only source.  If the source itself
+    is a link, it is followed anywhere, since the user chose it.  Links in a folder are followed only within the folder.
+    """
+    seen: dict[tuple[int, int], str] = {}
+    if not source.is_dir():
+        yield _found(source, name or str(source), None, seen)
+        return
+    root = source.resolve()
+    for path, bundles in _walk(source):
+        kinds = [bundle.kind_of(path) for bundle in bundles]
+        is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
+        if UNRELATED not in kinds and not is_unit_alias:
+            found = _found(source / path, str(Path(name, path)), root, seen)
+            yield found._replace(kind=kinds[-1] if kinds else BY_CONTENT, bundles=bundles)
+        elif unopened is not None:
+            unopened[bundles[0].part_with(path)] += 1
+
+
+def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
+    """Yield the path of each file within `source`, and the bundles that it lies in."""
+    above: dict[str, tuple[Bundle, ...]] = {}
+    top = os.path.join(source, "")  # noqa: PTH118 - with a slash at its end
+    for here, folders, files in os.walk(top):
+        folder = f"{here[len(top) :]}/".lstrip("/")
+        bundles = above.pop(folder, ())
+        if layout := layout_of([*folders, *files]):
+            bundles += (Bundle(folder, layout),)
+        folders.sort()
+        above.update((f"{folder}{name}/", bundles) for name in folders)
+        yield from ((folder + name, bundles) for name in sorted(files))
+
+
+def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int], str]) -> FoundFile:
+    """Return a file with its earlier name if it was found before, or the reason if it cannot be opened."""
+    try:
+        if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
+            return FoundFile(path, name, unreadable="a link that points outside the bundle")
+        status = path.stat()
+        if not S_ISREG(status.st_mode):
+            return FoundFile(path, name, unreadable="not a regular file")
+        if not os.access(path, os.R_OK):
+            return FoundFile(path, name, unreadable="permission denied")
+    except (OSError, RuntimeError) as problem:  # RuntimeError: a link that leads to itself, before Python 3.13
+        return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a broken link")
+    first = seen.setdefault((status.st_dev, status.st_ino), name)
+    return FoundFile(path, name, same_as=None if first == name else first)
+
+
+class MemberChoice:
+    """Chooses the members of an archive that are worth unpacking.
+
+    A tar archive has no directory, so a layout is guessed from the names so far, and checked afterwards.
+    """
+
+    def __init__(self, needed: Collection[str] = ()) -> None:
+        self.needed = needed  # unrelated files to which links lead that are not
+        self.unopened: Counter[str] = Counter()  # as `files_of` counts them, by paths within the archive
+        self._guessed: dict[str, Bundle] = {}  # by their folders
+        self._used: set[Bundle] = set()  # those of which something was left
+        self._latest: tuple[str, Bundle | None] = ("", None)  # a folder and its bundle: members come folder by folder
+
+    def wants(self, path: str) -> bool:
+        """Return whether to unpack a member; the path of a folder ends with a slash."""
+        folder = path[: path.rfind("/") + 1]
+        if folder != self._latest[0] or self._latest[1] is None:
+            self._latest = folder, self._bundle_of(path)
+        bundle = self._latest[1]
+        if bundle is None or bundle.kind_of(path) != UNRELATED or path in self.needed:
+            return True
+        self._used.add(bundle)
+        if path != folder:
+            self.unopened[bundle.part_with(path)] += 1
+        return path == folder and bundle.part_with(path) == path  # its first folders show the layout
+
+    def leaves(self, path: str) -> bool:
+        """Return whether a file is unrelated, by all that is known of the archive now."""
+        bundle = self._bundle_of(path)
+        return bundle is not None and bundle.kind_of(path) == UNRELATED
+
+    def follows(self, link: str) -> bool:
+        """Return whether what a link leads to is needed."""
+        bundle = self._bundle_of(link)
+        return bundle is None or bundle.kind_of(link) not in (UNRELATED, UNITS)
+
+    def was_right(self, unpacked: Path) -> bool:
+        """Return whether the folders in `unpacked` have the layouts that were guessed."""
+        try:
+            return all(
+                layout_of([entry.name for entry in (unpacked / bundle.folder).iterdir()]) == bundle.layout
+                for bundle in self._used
+            )
+        except (OSError, ValueError):
+            return False
+
+    def _bundle_of(self, path: str) -> Bundle | None:
+        """Return the outermost bundle that a path seems to lie in."""
+        folder, parent = "", ""
+        for name in path.split("/", _DEEPEST)[:_DEEPEST]:
+            if folder not in self._guessed and (layout := _guess(parent, name, is_top=folder.count("/") <= 1)):
+                self._guessed[folder] = Bundle(folder, layout)
+            if folder in self._guessed:
+                return self._guessed[folder]
+            folder, parent = f"{folder}{name}/", name
+        return None
+
+
+@lru_cache(maxsize=256)
+def _guess(folder: str, name: str, *, is_top: bool) -> Layout | None:
+    """Return the layout that the name of a folder, or a name in it, suggests; only those that give their folder a name.
+
+    Signs count only at the top of an archive: there are folders named sys in many places.
+    """
+    named = [row for row in LAYOUTS if row.folder]
+    by_folder = (row for row in named if re.fullmatch(row.folder or "", folder))
+    by_name = (row for row in named if (is_top and name in row.signs) or re.fullmatch(row.marker, name))
+    return next(by_folder, None) or next(by_name, None)

@@ -1,0 +1,133 @@
+"""Finds the entries in tables that log viewers export: Kibana, Graylog, Splunk, Loki, journal viewers, spreadsheets."""
+
+import csv
+from collections.abc import Iterator
+from functools import lru_cache
+from html import unescape
+from itertools import chain, dropwhile, islice
+
+from ha_report.files.safe_regex import when_used
+from parsers.text.forms.export import DamagedExportError, Entry, Export
+from parsers.text.forms.known_text import is_known
+from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
+from parsers.text.forms.model import Lines
+
+_DELIMITERS = ",;\t|"
+_LONGEST_HEADER = 4096  # characters; longer lines are data
+_ROWS = 30  # that show what the columns of a table without known names contain
+_HEADINGS = 4  # lines that may stand above the rows: Grafana lists labels and limits there
+_FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
+
+_PAIR = when_used(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
+# Splunk's XML, as the tests of its SDKs have it: <result><field k='host'><value><text>node02</text></value></field>...
+_RESULTS = when_used(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
+_XML_PART = when_used(r"""<field k=['"](?P<name>[^'"<>]*)['"]>|(?P<end></(?:field|result)>)|<[^<>]*>|(?P<text>[^<]+)""")
+
+
+def _by_names(lines: list[str]) -> tuple[str, Columns] | None:
+    """Return the delimiter of a table and its columns, by its first line."""
+    for delimiter in _DELIMITERS:
+        if (
+            delimiter in lines[0]
+            and len(lines[0]) < _LONGEST_HEADER
+            and columns_by_name(_cells(lines[:1], delimiter)[0])
+        ):
+            names, *rows = _cells(lines, delimiter)
+            columns = columns_by_name(names, rows)
+            return (delimiter, columns) if columns else None
+    return None
+
+
+def _cells(lines: list[str], delimiter: str) -> list[list[str]]:
+    try:
+        return list(csv.reader(lines, delimiter=delimiter)) or [[]]
+    except csv.Error:
+        return [[]]
+
+
+def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
+    """Return the delimiter of a table and its columns, by its first rows."""
+    for delimiter in _DELIMITERS:
+        rows = list(dropwhile(lambda line: delimiter not in line, lines[1:]))  # noqa: B023 - used at once
+        is_table = rows and len(lines) - len(rows) <= _HEADINGS and all(delimiter in line for line in rows)
+        if is_table and not is_known(head):
+            columns = columns_by_content(_cells(rows, delimiter))
+            if columns:
+                return delimiter, columns
+    return None
+
+
+@lru_cache(maxsize=4)
+def _layout(head: str) -> tuple[str, Columns] | None:
+    lines = [line for line in head[: 1 << 15].split("\n") if not _is_frame(line)][:_ROWS]
+    if not lines:
+        return None
+    return _by_names(lines) or _by_cells(lines, head)
+
+
+def _is_frame(line: str) -> bool:
+    return _FRAME.issuperset(line.strip("\r\ufeff"))
+
+
+def _from_table(lines: Lines) -> Iterator[Entry]:
+    """Yield the rows of a table; a quoted cell may have several lines."""
+    rest = (line for line in lines if not _is_frame(line[1]))
+    first = list(islice(rest, _ROWS))
+    layout = _layout("\n".join(text for _, text in first))
+    if layout is None:
+        yield from (Entry(*line) for line in chain(first, rest))
+        return
+    delimiter, columns = layout
+    place = 0
+
+    def texts() -> Iterator[str]:
+        nonlocal place
+        for number, text in chain(first[1:] if _by_names([first[0][1]]) else first, rest):
+            place = place or number
+            yield text + "\n"
+
+    try:
+        for row in csv.reader(texts(), delimiter=delimiter):
+            yield row_entry(place, row, columns)
+            place = 0
+    except csv.Error as problem:
+        raise DamagedExportError(f"the table is damaged in line {place}") from problem
+
+
+def _pairs_entry(place: int, text: str) -> Entry | None:
+    """Return the entry in a line such as `time=... host=node02 msg="..."`; None for any other line."""
+    pairs = {found[1]: found[2] if found[2] is not None else found[3] for found in _PAIR.finditer(text)}
+    columns = columns_by_name(pairs) if text[:1].isalpha() and "=" in text[:40] else None
+    if columns is None or columns.time is None:
+        return None
+    return row_entry(place, [value.replace('\\"', '"') for value in pairs.values()], columns)
+
+
+def _from_results(lines: Lines) -> Iterator[Entry]:
+    """Yield the rows of a table in XML; a value may have marks inside, and several lines."""
+    fields: dict[str, list[str]] = {}
+    value: list[str] = []
+    place = 0
+    for number, text in lines:
+        for part in _XML_PART.finditer(f"{text}\n"):
+            if part["name"] is not None:
+                value, place = fields.setdefault(part["name"], []), place or number
+            elif part["text"] is not None:
+                value.append(unescape(part["text"]))
+            elif part["end"] == "</result>":
+                if columns := columns_by_name(fields):
+                    yield row_entry(place, ["".join(pieces) for pieces in fields.values()], columns)
+                elif "_raw" in fields:
+                    yield Entry(place, "".join(fields["_raw"]).strip())
+                fields, place = {}, 0
+            elif part["end"]:
+                value = []
+
+
+XML_TABLE = Export("XML of a log viewer", lambda head: _RESULTS.match(head) is not None, _from_results)
+TABLE = Export("table of a log viewer", lambda head: _layout(head) is not None, _from_table)
+KEYS_AND_VALUES = Export(
+    "keys and values of a log viewer",
+    lambda head: "=" in head[:40] and _pairs_entry(1, head.partition("\n")[0]) is not None,
+    lambda lines: (_pairs_entry(*line) or Entry(*line) for line in lines),
+)

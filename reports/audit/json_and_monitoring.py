@@ -1,0 +1,128 @@
+"""An audit for programs, always in English: as JSON, which docs/audit.schema.json describes, and for monitoring systems."""
+
+import json
+from collections import Counter
+from enum import Enum
+from typing import Any
+
+from ha_report.incident.results.audit import Audit, Fate, Precondition, Problem, Scenario
+from ha_report.incident.results.check_result import CheckLevel
+from reports.audit import sentences
+from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, exposition, plugin_line
+
+SCHEMA = "ha-report-audit/1"
+_OF_MARGINS = ("subject", "operation", "times", "longest_s", "limit_s")
+_STATUSES = {CheckLevel.WILL_FAIL: PluginStatus.CRITICAL, CheckLevel.AT_RISK: PluginStatus.WARNING}
+
+
+def as_json(audit: Audit) -> str:
+    """Return the text of the JSON document."""
+    document = {
+        "schema": SCHEMA,
+        "version": audit.version,
+        "cluster": audit.cluster,
+        "time": audit.time.isoformat() if audit.time else None,
+        "sources": audit.sources,
+        "verdict": _value(sentences.verdict(audit)),
+        "headline": sentences.headline(audit),
+        "not_tried": sentences.untried(audit) or None,
+        "fencing_trials": [{**trial._asdict(), "answer": trial.answer.value} for trial in audit.trials],
+        "problems": [*map(_problem, audit.problems)],
+        "accepted": [{**_problem(problem), "reason": problem.accepted} for problem in audit.accepted],
+        "services": [service._asdict() for service in audit.services],
+        "scenarios": [*map(_scenario, audit.scenarios)],
+        "passed": [{"check": result.id, "title": result.title} for result in audit.passed],
+        "not_checked": [
+            {"check": result.id, "title": result.title, "lacks": result.lacks} for result in audit.not_made
+        ],
+        "margins": [{name: getattr(row, name) for name in _OF_MARGINS} for row in audit.margins],
+        "notes": audit.notes,
+        "differences": audit.differences,
+        "needs_not_tested": audit.untested,
+    }
+    return json.dumps(document, indent=1) + "\n"
+
+
+def _value(member: Enum | None) -> Any:
+    return None if member is None else member.value
+
+
+def _problem(problem: Problem) -> dict[str, Any]:
+    return {
+        "check": problem.rule,
+        "level": problem.level.value,
+        "title": problem.sentence,
+        "why": problem.why,
+        "resources": problem.resources,
+        "nodes": problem.nodes,
+        "proof": [line._asdict() for line in problem.proof],
+        "fix": problem.fix,
+        "references": problem.references,
+        "scenarios": problem.scenarios,
+    }
+
+
+def _scenario(scenario: Scenario) -> dict[str, Any]:
+    return {
+        "kind": "resource failure" if scenario.resources else "node loss",
+        "node": scenario.node,
+        "resources": scenario.resources,
+        "level": _value(scenario.level),
+        "quorum": _precondition(scenario.quorum),
+        "fencing": _fencing(scenario.fencing),
+        "services": [*map(_fate, scenario.fates)],
+    }
+
+
+def _precondition(precondition: Precondition | None) -> dict[str, str] | None:
+    return None if precondition is None else {"holds": precondition.holds.value, "why": precondition.sentence}
+
+
+def _fencing(fencing: Precondition | None) -> dict[str, Any] | None:
+    common = _precondition(fencing)
+    return {**common, "tried": fencing.is_tried, "last_proof": fencing.proof or None} if fencing and common else None
+
+
+def _fate(fate: Fate) -> dict[str, Any]:
+    return {
+        "name": fate.service,
+        "ending": fate.ending.value,
+        "nodes": fate.nodes,
+        "tie": fate.is_tie,
+        "stopped": fate.stopped,
+        "start": _value(fate.start),
+        "level": _value(fate.level),
+        "last_ran": fate.last_ran.isoformat() if fate.last_ran else None,
+    }
+
+
+def status_of(audit: Audit) -> PluginStatus:
+    """Return the status of the worst problem that is not accepted; without a complete rehearsal, nothing is known to be OK."""
+    return _STATUSES.get(
+        sentences.verdict(audit) or CheckLevel.ADVICE,
+        PluginStatus.OK if audit.scenarios and not audit.is_incomplete else PluginStatus.UNKNOWN,
+    )
+
+
+def nagios(audit: Audit) -> str:
+    """Return whether the next failover will work, with the worst problem."""
+    worst = [problem.sentence for problem in audit.problems[:1] if problem.level in _STATUSES]
+    counts = {level.name.lower(): len(audit.of_level(level)) for level in CheckLevel}
+    return plugin_line(status_of(audit), [sentences.headline(audit), *worst], counts)
+
+
+def prometheus(audit: Audit) -> str:
+    """Return the metrics of an audit."""
+    by_level = [({"level": level.value}, len(audit.of_level(level))) for level in CheckLevel]
+    counts = Counter((problem.rule, problem.level.value) for problem in audit.problems)
+    by_check = [({"check": check, "level": level}, count) for (check, level), count in counts.items()]
+    gauges = [
+        Gauge("audit_status", AUDIT_STATUS_HELP, [({}, status_of(audit).value)]),
+        Gauge("audit_problems", "The number of problems that are not accepted.", by_level),
+        Gauge("audit_check_problems", "The same for each check that found one.", by_check),
+        Gauge("audit_accepted_problems", "The number of accepted problems.", [({}, len(audit.accepted))]),
+        Gauge("audit_scenarios", "The number of failures that were rehearsed.", [({}, len(audit.scenarios))]),
+    ]
+    if audit.time:
+        gauges.append(Gauge("audit_timestamp_seconds", "When the files end.", [({}, int(audit.time.timestamp()))]))
+    return exposition(gauges, audit.cluster)

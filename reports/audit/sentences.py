@@ -1,0 +1,260 @@
+"""The sentences that all outputs of an audit share."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.incident.results.audit import (
+    Audit,
+    AuditedService,
+    Fate,
+    FenceTrialResult,
+    Holds,
+    Problem,
+    Scenario,
+    ServiceOutcome,
+    Start,
+    Trial,
+    worst,
+)
+from ha_report.incident.results.check_result import CheckLevel, CheckResult
+from ha_report.incident.wording.phrases import listed, some
+from ha_report.translation import Phrase
+
+LEVELS = {
+    CheckLevel.WILL_FAIL: Phrase("Will fail"),
+    CheckLevel.AT_RISK: Phrase("At risk"),
+    CheckLevel.ADVICE: Phrase("Advice"),
+}
+STYLES = {CheckLevel.WILL_FAIL: "error", CheckLevel.AT_RISK: "warning", CheckLevel.ADVICE: "notice"}
+_FEW = 3
+_ENDINGS = {
+    ServiceOutcome.DOWN: Phrase("stays down"),
+    ServiceOutcome.UNPROMOTED: Phrase("is promoted nowhere"),
+    ServiceOutcome.WAITS: Phrase("waits for fencing"),
+    ServiceOutcome.NOT_RECOVERED: Phrase("is not moved"),
+    ServiceOutcome.NOT_KNOWN: Phrase("depends on promotion scores that are not in the files"),
+    ServiceOutcome.NOT_NOTICED: Phrase("has no monitor to notice it"),
+}
+_STARTS = {
+    Start.FAILS: Phrase("after a failed start"),
+    Start.MAY_FAIL: Phrase("it may fail there"),
+    Start.NOT_KNOWN: Phrase("start not checked"),
+    Start.NO_OBSTACLE: Phrase("no obstacle was found"),
+}
+START_NOT_CHECKED = Phrase(
+    "“Start not checked”: the files do not show whether the new node has what the service needs. `ha-report collect` tests that, as root."
+)
+
+
+def verdict(audit: Audit) -> CheckLevel | None:
+    """Return the level of the worst problem that is not accepted."""
+    return worst(problem.level for problem in audit.problems)
+
+
+def headline(audit: Audit) -> str:
+    """Return the answer to: will the next failover work?"""
+    if not audit.scenarios or not (audit.untested or audit.cut_files):
+        return _answer(audit)
+    if verdict(audit) in (None, CheckLevel.ADVICE) and not any(scenario.level for scenario in audit.scenarios):
+        return Phrase("No obstacle to a failover was found, but not everything was checked")
+    return Phrase("{answer}; not everything was checked", answer=_answer(audit))
+
+
+def headline_style(audit: Audit) -> str:
+    """Return the style of the headline, which is calm only for a complete rehearsal without a problem."""
+    level = verdict(audit) or CheckLevel.ADVICE
+    return "warning" if level is CheckLevel.ADVICE and (not audit.scenarios or not_checked(audit)) else STYLES[level]
+
+
+def not_checked(audit: Audit) -> str:
+    """Return the tests that are missing; empty if there are none."""
+    parts = []
+    if audit.untested:
+        parts.append(Phrase("the needs of {resources} on the spare nodes", resources=some(audit.untested)))
+    if audit.cut_files:
+        parts.append(Phrase("what depends on the incomplete {files}", files=some(audit.cut_files)))
+    return Phrase("Not checked: {things}.", things=listed(parts)) if parts else ""
+
+
+def differences(names: str) -> str:
+    """Return the sentence on what differs between the nodes without being a problem."""
+    return Phrase("Differences that raise no alarm: {names}.", names=names)
+
+
+def title(problem: Problem) -> str:
+    """Return a problem's sentence behind its level."""
+    return Phrase("{label}: {text}", label=LEVELS[problem.level], text=problem.sentence)
+
+
+def trials_not_made(audit: Audit) -> list[str]:
+    """Return why fence devices were not asked, although the user wanted that."""
+    return list(dict.fromkeys(_trial(trial) for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED))
+
+
+def _answer(audit: Audit) -> str:
+    level = verdict(audit)
+    if level is CheckLevel.WILL_FAIL:
+        return Phrase("A failover will fail")
+    if level is CheckLevel.AT_RISK:
+        return Phrase("A failover is at risk") if audit.scenarios else Phrase("The cluster is at risk")
+    if not audit.scenarios:
+        return Phrase("No failover could be rehearsed")
+    if any(problem.level is not CheckLevel.ADVICE for problem in audit.accepted):
+        return Phrase("Only accepted problems stand in the way of a failover")
+    if any(scenario.level is CheckLevel.ADVICE for scenario in audit.scenarios):
+        return Phrase("Only constraints that were written for it keep a service from failing over")
+    return Phrase("Nothing was found that stands in the way of a failover")
+
+
+def counts(audit: Audit) -> str:
+    """Return how many problems there are of each level."""
+    rows = [
+        *((LEVELS[level], len(audit.of_level(level))) for level in CheckLevel),
+        (Phrase("Accepted"), len(audit.accepted)),
+    ]
+    return Phrase.joined(Phrase("{label}: {count}.", label=label, count=f"{count:,}") for label, count in rows if count)
+
+
+def tally(audit: Audit) -> str:
+    """Return how many problems there are of each level, and what was rehearsed."""
+    parts = [counts(audit)]
+    if audit.scenarios:
+        losses = sum(not scenario.resources for scenario in audit.scenarios)
+        failures = sum(len(scenario.resources) for scenario in audit.scenarios)
+        nodes = Phrase.counted("{count} node", "{count} nodes", losses)
+        resources = Phrase.counted("{count} resource", "{count} resources", failures)
+        parts.append(Phrase("Rehearsed: the loss of {nodes} and the failure of {resources}.", nodes=nodes, resources=resources))  # fmt: skip
+    return Phrase.joined(parts)
+
+
+def untried(audit: Audit) -> str:
+    """Return what nobody has tried, so that no verdict is taken for a test; empty if nothing was rehearsed."""
+    fencings = [row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not Holds.NOT_USED]
+    if not audit.scenarios:
+        return ""
+    if not fencings:
+        return Phrase("Not tried: the start of any service on another node.")
+    if not audit.trials:
+        return Phrase(
+            "Not tried: the fence devices (--try-fencing asks those of known agents), and the start of any service on another node."
+        )
+    if left := [trial.device for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED]:
+        return Phrase(
+            "Not tried: {devices}, switching the power, and the start of any service on another node.",
+            devices=listed(left),
+        )
+    return Phrase("Not tried: switching the power, and the start of any service on another node.")
+
+
+def of_fencing(audit: Audit) -> list[str]:
+    """Return what came of asking each fence device, and when those that were not asked last worked."""
+    proofs = (scenario.fencing.proof for scenario in audit.scenarios if scenario.fencing)
+    return list(dict.fromkeys(filter(None, (*map(_trial, audit.trials), *proofs))))
+
+
+def _trial(trial: Trial) -> str:
+    words = {"device": trial.device, "target": trial.target, "node": trial.node, "detail": trial.detail}
+    if trial.answer is FenceTrialResult.NOT_ASKED:
+        return Phrase("{device} was not asked: {detail}.", **words)
+    if trial.answer is FenceTrialResult.FAILED:
+        return Phrase(
+            'Asked on {nodes} for the power state of {target}, {device} failed: "{detail}".', nodes=trial.node, **words
+        )
+    return Phrase("Asked on {node}, {device} reports that {target} is {state}.", state=trial.answer.name, **words)
+
+
+def condition(scenario: Scenario) -> str:
+    """Return the failure of a scenario."""
+    if not scenario.resources:
+        return Phrase("If {node} is lost", node=scenario.node)
+    if len(scenario.resources) == 1:
+        return Phrase(
+            "If {resource} fails and cannot restart on {node}", resource=scenario.resources[0], node=scenario.node
+        )
+    return Phrase(
+        "If one of {resources} fails and cannot restart on {node}",
+        resources=some(scenario.resources),
+        node=scenario.node,
+    )
+
+
+def ending(fate: Fate) -> str:
+    """Return what becomes of a service, without its name."""
+    nodes = some(fate.nodes)
+    if fate.ending is ServiceOutcome.MOVES:
+        return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
+    if fate.ending is ServiceOutcome.PROMOTED:
+        return Phrase("is to be promoted on {nodes}", nodes=nodes)
+    if fate.ending is ServiceOutcome.PARTLY_DOWN:
+        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=some(fate.stopped))
+    if fate.ending is ServiceOutcome.CONTINUES:
+        return Phrase("continues on {nodes}", nodes=_few(fate.nodes))
+    return _ENDINGS[fate.ending]
+
+
+def remark(fate: Fate) -> str | None:
+    """Return what is to be said of the start on the new node."""
+    if fate.level is CheckLevel.ADVICE:
+        return Phrase("as configured")
+    return _STARTS.get(fate.start) if fate.start else None
+
+
+def fate_sentence(fate: Fate) -> str:
+    """Return what becomes of a service."""
+    if note := remark(fate):
+        return Phrase("{service} {ending} ({remark}).", service=fate.service, ending=ending(fate), remark=note)
+    return Phrase("{service} {ending}.", service=fate.service, ending=ending(fate))
+
+
+def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
+    """Yield what happens in a scenario, the worst first; quorum and fencing only where they are in doubt."""
+    for precondition in (scenario.quorum, scenario.fencing):
+        if precondition is not None and precondition.holds in (Holds.NO, Holds.NOT_KNOWN):
+            yield precondition.sentence
+    fates = sorted(
+        scenario.fates,
+        key=lambda fate: ([*CheckLevel, None].index(fate.level), list(ServiceOutcome).index(fate.ending)),
+    )
+    for fate in fates[:most]:
+        yield Phrase.joined((fate_sentence(fate), "" if scenario.resources else fate.proof))
+    if most is not None and len(fates) > most:
+        yield Phrase.counted(
+            "{count} more service is affected.", "{count} more services are affected.", len(fates) - most
+        )
+    if not fates:
+        yield Phrase("No service is affected.")
+
+
+def has_unchecked_starts(audit: Audit) -> bool:
+    """Return whether the files lack the facts for any start."""
+    return any(fate.start is Start.NOT_KNOWN for scenario in audit.scenarios for fate in scenario.fates)
+
+
+def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:
+    """Return the checks that were not made, under a sentence on the files that they need."""
+    found: dict[tuple[str, ...], list[CheckResult]] = {}
+    for result in results:
+        found.setdefault(result.lacks, []).append(result)
+    return [(Phrase("Not checked for lack of {files}:", files=listed(files)), alike) for files, alike in found.items()]
+
+
+def passed(audit: Audit) -> str:
+    """Return how many checks passed, and how many lack a file."""
+    if audit.not_made:
+        return Phrase(
+            "Checks: {passed} passed, {lacking} not made.",
+            passed=str(len(audit.passed)),
+            lacking=str(len(audit.not_made)),
+        )
+    return Phrase.counted("{count} check passed.", "{count} checks passed.", len(audit.passed))
+
+
+def place(service: AuditedService) -> str:
+    """Return where a service runs before any failure."""
+    if service.promoted:
+        return Phrase("promoted on {nodes}", nodes=some(service.promoted))
+    return Phrase("now on {nodes}", nodes=_few(service.nodes))
+
+
+def _few(nodes: Sequence[str]) -> str:
+    """Return the names of some nodes; of more than fit into a cell, their number."""
+    return listed(nodes) if len(nodes) <= _FEW else Phrase.counted("{count} node", "{count} nodes", len(nodes))

@@ -1,0 +1,1 @@
+"""The rest of a report as plain data, shared by all outputs."""

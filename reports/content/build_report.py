@@ -1,0 +1,139 @@
+"""Builds the report, plain data that all outputs show, from an incident and its findings."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.limits import notes_on_limits
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.model.core import NodeState, Source
+from ha_report.incident.nodes.node_differences import differences_of
+from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.changes import with_change_steps
+from ha_report.incident.story.chapters import is_outdated
+from ha_report.incident.story.model import FactStep
+from ha_report.incident.wording.statements import all_facts
+from reports.content.configuration_table import settings_of
+from reports.content.context_lines import line_contexts
+from reports.content.event_importance import change_rows, quoted_rows, table_of
+from reports.content.excerpts import excerpt_of, story_step
+from reports.content.kernel_lines import kernel_lines
+from reports.content.node_cards import node_cards
+from reports.content.report_data import Excerpt, Placement, Report, Timeline
+from reports.findings.proof_lines import proofs_of
+from reports.summary.build_summary import group_failures, summary_as_read
+from reports.summary.headline import older_failures
+from reports.timeline.build_timeline import build_timeline
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import datetime
+
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model.core import Evidence
+    from ha_report.incident.results.finding import Finding
+    from ha_report.incident.results.placement_answers import ClusterAnswers
+    from reports.content.event_table import EventRow
+    from reports.summary.summary_data import Summary
+
+
+def build_report(
+    incident: Incident,
+    findings: Sequence[Finding],
+    *,
+    version: str,
+    answers: ClusterAnswers | None = None,
+) -> Report:
+    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
+    from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
+
+    told = with_change_steps(incident, steps(incident))
+    report = _shared_part(incident, findings, version, told)
+    report.timeline = _timeline(incident, report, for_terminal=False)
+    report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
+    report.events, report.answers = table_of(incident), answers
+    report.placement = tuple(
+        Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
+    )
+    report.downtime, report.facts = downtime(incident), all_facts(incident)
+    report.settings, report.changes = settings_of(incident), changes_of(incident)
+    report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
+    report.older = older_failures(incident, findings, report.verdict)
+    report.differences = tuple(differences_of(incident, findings))
+    report.kernel_lines = kernel_lines(incident, report.verdict.finding)
+    report.postmortem = postmortem_of(incident, report, told)
+    return in_original_lines(report, incident.line_maps)
+
+
+def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+    """Return as much of the report as a terminal shows; it has events only where there is no story."""
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report.timeline = _timeline(incident, report, for_terminal=True)
+    if not report.story:
+        _, report.excerpt = _rows_and_excerpt(incident, report)
+    return in_original_lines(report, incident.line_maps)
+
+
+def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+    """Return as much of the report as `show` prints by default."""
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    return in_original_lines(report, incident.line_maps)
+
+
+def _timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
+    """Return the timeline, with its focus on the headline."""
+    leading = report.verdict.finding
+    shown = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
+    time = next((finding.time for finding in shown if finding.time is not None), None)
+    return build_timeline(incident, report.node_names, time, for_terminal=for_terminal)
+
+
+def _shared_part(incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[FactStep]) -> Report:
+    """Return what both the files and a terminal show."""
+    summary = summary_as_read(incident, findings, version)
+    verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
+    summary.proofs = proofs_of(incident, findings, verdict)
+    return Report(
+        **vars(summary),
+        sources=tuple(incident.sources),
+        nodes=tuple(incident.nodes),
+        resources=tuple(incident.resources),
+        fail_counts=tuple(incident.fail_counts),
+        failed_operations=tuple(incident.failed_operations),
+        failure_groups=failure_groups,
+        cards=node_cards(incident, failure_groups),
+        story=tuple(map(story_step, told)),
+        inputs=tuple(incident.inputs),
+        notes=(*incident.notes, *notes_on_limits(incident)),
+        timeline=None,
+        # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
+        contexts=line_contexts(incident, _quoted(summary)),
+        excerpt=Excerpt((), (), 0, ()),
+    )
+
+
+def _quoted(summary: Summary) -> list[Evidence]:
+    """Return the lines of all proofs, in the order in which they are shown."""
+    proofs = map(summary.proof, (summary.verdict.evidence, *(finding.evidence for finding in summary.findings)))
+    return [line for proof in proofs for line in (*proof.first, *proof.rest)]
+
+
+def _rows_and_excerpt(incident: Incident, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
+    """Return the rows for changes and quoted lines, and those that are shown of them and the events."""
+    events = table_of(incident)
+    rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted(report), report.contexts, events))
+    proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
+    return rows, excerpt_of(events.with_rows(rows), failure_times(report), proof)
+
+
+def failure_times(report: Report) -> list[datetime]:
+    """Return the known times of failures, of errors among the findings, and of what went wrong in the story."""
+    times = [
+        *(group.first.time for group in report.failure_groups),
+        *(entry.time for entry in report.findings if entry.severity == "error"),
+        *(step.time for step in report.story if step.severity == "error"),
+    ]
+    return [time for time in times if time is not None]

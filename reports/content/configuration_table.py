@@ -1,0 +1,84 @@
+"""The configuration as a table: properties and defaults first, then each resource, then the constraints; and the versions."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.incident.cluster_config.lookups import configurations, properties_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
+from reports.content.report_data import ConfigurationRow
+from reports.text.formatting import operation_text
+
+
+def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
+    """Return each setting with its value from the latest file that has it."""
+    latest: dict[tuple[str, str | None, str], ConfigurationRow] = {}
+    for configuration in configurations(incident):
+        for setting in settings_in(configuration):
+            latest.setdefault((setting.kind, setting.subject, setting.name), setting)
+    properties = properties_of(incident)  # an earlier file may have one that was deleted since
+    current = (each for each in latest.values() if each.kind != "property" or each.name in properties)
+    return tuple(sorted(current, key=place_in_table))
+
+
+def settings_in(configuration: Configuration) -> Iterator[ConfigurationRow]:
+    """Yield the settings in one file."""
+    for kind, values, sources in (
+        ("property", configuration.properties, configuration.property_sources),
+        ("resource default", configuration.rsc_defaults, configuration.rsc_default_sources),
+        ("operation default", configuration.op_defaults, configuration.op_default_sources),
+    ):
+        yield from (
+            ConfigurationRow(kind, None, name, values[name], sources[name]) for name in values if name in sources
+        )
+    for resource in configuration.resources:
+        yield from resource_settings(resource)
+    for constraint in configuration.constraints:
+        resources, name = ", ".join(constraint.resources), constraint.id or constraint.text
+        yield ConfigurationRow(constraint.kind, resources or None, name, constraint.text, constraint.source)
+
+
+def resource_settings(resource: ConfiguredResource) -> Iterator[ConfigurationRow]:
+    """Yield the agent or members of a resource, then its parameters, meta attributes and operations."""
+    yield ConfigurationRow(resource.kind, resource.id, "agent" if resource.agent else "holds",
+                  resource.agent or ", ".join(resource.children), resource.source)  # fmt: skip
+    for name, value in resource.parameters.items():
+        source = resource.parameter_sources.get(name, resource.source)
+        yield ConfigurationRow("parameter", resource.id, name, value, source)
+    yield from (
+        ConfigurationRow("meta", resource.id, name, value, resource.source) for name, value in resource.meta.items()
+    )
+    for operation in resource.operations:
+        name = operation_text(operation.name, operation.interval_ms or None)
+        name_and_role = f"{name} ({operation.role})" if operation.role else name
+        yield ConfigurationRow("operation", resource.id, name_and_role, ", ".join(details(operation)), operation.source)
+
+
+def details(operation: ConfiguredOperation) -> Iterable[str]:
+    """Yield the attributes of an operation."""
+    if operation.timeout_ms is not None:
+        yield f"timeout {operation.timeout_ms / 1000:g} s"
+    if operation.on_fail:
+        yield f"on-fail {operation.on_fail}"
+    yield from (f"{name} {value}" for name, value in operation.more.items())
+
+
+def place_in_table(setting: ConfigurationRow) -> tuple[int, str, int]:
+    """Return the sort key: settings of the cluster first, then resource by resource, constraints last."""
+    order = ("property", "resource default", "operation default", "primitive", "group", "clone", "master", "bundle",
+             "template", "parameter", "meta", "operation")  # fmt: skip
+    place = order.index(setting.kind) if setting.kind in order else len(order)
+    is_global, is_constraint = setting.subject is None, place == len(order)
+    return (2 if is_constraint else 0 if is_global else 1), "" if is_constraint else setting.subject or "", place
+
+
+def versions_of(incident: Incident) -> list[tuple[str, str, str | None, str]]:
+    """Return name, version and node of each "package" that a file lists, then of each other "program" that names its own."""
+    found: list[tuple[str, str, str | None, str]] = []
+    for entry in incident.facts:
+        if isinstance(facts := entry.facts, VersionFacts):
+            packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
+            found += [(name, each.version, entry.node, "package") for name, each in packages.items() if each]
+    listed = {row[0] for row in found}
+    programs = {name.replace("_", "-"): version for name, version in incident.cluster.versions.items()}
+    found += [(name, version, None, "program") for name, version in programs.items() if name not in listed]
+    return list(dict.fromkeys(found))

@@ -1,0 +1,214 @@
+"""The context of each quoted line: its neighbours, and what other nodes logged at that moment, in one order of time.
+
+It is made while the inputs are still open, as a page that is sent by mail has to contain it.
+
+Only lines that a pattern knows have a time of their own.  The time of any other line is that of the nearest known line of
+its file, plus the difference of the clock times with which both lines begin.  So zone and clock offset of the node are
+corrected for it, too.
+"""
+
+from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from functools import cache
+from heapq import merge
+from itertools import count, groupby, islice, takewhile
+from operator import attrgetter
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.quotes import CONTEXT_LINES
+from ha_report.incident.model.core import Event, Evidence
+from ha_report.incident.tolerances import ROUNDING
+from ha_report.times import instant
+from reports.content.report_data import ContextLine, LineContext
+
+MOST_OF_OTHER_NODE = 3  # lines of another node about one moment
+LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
+MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a report
+DAY_US = 86_400_000_000
+CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
+LINE_HEAD = 80  # characters in which a line has its time
+# What a page has room for.
+MOST_LINES = 80
+MOST_OTHER_NODES = 2
+
+
+class Stretch(NamedTuple):
+    """Neighbouring lines of a file."""
+
+    file: str
+    first: int
+    last: int
+
+
+class TimedLine(NamedTuple):
+    """A line with its time and node."""
+
+    time_us: int
+    node: str
+    context: ContextLine
+
+
+class ContextReader:
+    """Reads lines of the inputs again, with their times, until MOST_SCANNED bytes are read."""
+
+    def __init__(self, incident: Incident) -> None:
+        self._quotes = incident.quotes
+        self._inputs = {entry.path: entry for entry in incident.inputs}
+        self._budget = MOST_SCANNED
+        self._events: dict[str, list[Event]] = defaultdict(list)  # those with a time, by file
+        for event in incident.event_rows:
+            if event.time_us is not None:
+                self._events[event.file].append(event)
+        # The known lines of a file: in their order, by their numbers, and in order of time.  None if it is no log.
+        self.known_lines = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
+        self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
+        self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
+
+    def timed_lines(self, stretch: Stretch, quoted: int | None = None) -> list[TimedLine]:
+        """Return the lines of a stretch of a log, of which one may be `quoted`; none if the file is no log."""
+        return list(self._timed(self._read(stretch), quoted)) if self.known_lines(stretch.file) else []
+
+    def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
+        """Yield what the other nodes logged at the time of the quoted line in `near`, each from its longest log."""
+        for moment in (line.time_us for line in near if line.context.quoted):
+            covered = {line.node for line in near if abs(line.time_us - moment) <= ROUNDING}
+            for node, file in self._longest_logs().items():
+                numbers = sorted({line.line for line in closest(self._known_by_time(file), moment)})
+                if numbers and node not in covered:
+                    following = takewhile(numbers.__contains__, count(numbers[0]))
+                    yield Stretch(file, numbers[0], max(following))
+
+    def _longest_logs(self) -> dict[str, str]:
+        """Return for each node the log with the most known lines."""
+        longest: dict[str, str] = {}
+        for file, _ in sorted(self._events.items(), key=lambda item: len(item[1])):
+            entry = self._inputs.get(file)
+            if entry and entry.node:
+                longest[entry.node] = file
+        return longest
+
+    def read_ahead(self, wanted: Iterable[Stretch]) -> None:
+        """Read stretches of compressed logs, each log in one pass, as seeking back means to decompress it again."""
+        for file, stretches in groupby(sorted(set(wanted)), key=lambda stretch: stretch.file):
+            numbers = ((first, last) for _, first, last in stretches)
+            missing = self._quotes.only_from_the_beginning(file, numbers)
+            if missing and self._can_afford(Stretch(file, 1, max(last for _, last in missing))):
+                self._quotes.read_ahead(file, missing)
+
+    def lines_in_document(self, quoted: Evidence) -> tuple[ContextLine, ...]:
+        """Return a quoted line of a file that is no log, with its neighbours."""
+        lines = self._read(around(quoted))
+        return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
+
+    def _read(self, stretch: Stretch) -> list[Evidence]:
+        """Return the lines of a stretch; none where the budget is spent."""
+        file, first, last = stretch
+        if not (self._quotes.is_at_hand(file, first, last) or self._can_afford(stretch)):
+            return []
+        return self._quotes.stretch(file, first, last)
+
+    def _can_afford(self, stretch: Stretch) -> bool:
+        """Return whether the budget allows reading to the end of a stretch, and subtract the bytes if it does."""
+        file, first, last = stretch
+        entry = self._inputs.get(file)
+        if not entry:
+            return True
+        lines = min(last, entry.lines) - (first - 1) + self._quotes.distance(file, first)
+        cost = entry.bytes * lines // max(entry.lines, 1)
+        if cost > self._budget:
+            return False
+        self._budget -= cost
+        return True
+
+    def _timed(self, lines: list[Evidence], quoted: int | None) -> Iterator[TimedLine]:
+        """Yield neighbouring lines with their times; a line without a clock time has that of the line before it."""
+        if not lines:
+            return
+        known_lines, by_number = self.known_lines(lines[0].file), self._known_by_number(lines[0].file)
+        anchor = next(
+            (by_number[line.line] for line in lines if line.line in by_number), nearest(known_lines, lines[0].line)
+        )
+        anchor_clock = next((clock_time(line.text) for line in lines if line.line == anchor.line), None)
+        entry = self._inputs.get(lines[0].file)
+        previous, node = anchor.time_us or 0, (entry and entry.node) or anchor.writer or "?"
+        for line in lines:
+            known, clock = by_number.get(line.line), clock_time(line.text)
+            time_us = previous
+            if known:
+                time_us, node, anchor, anchor_clock = known.time_us or 0, known.writer or node, known, clock
+            elif clock is not None and anchor_clock is not None:
+                time_us = (anchor.time_us or 0) + clock_difference(clock, anchor_clock)
+            previous = in_order(time_us, previous)
+            if line.line == quoted or line.text.strip():
+                yield TimedLine(previous, node, context_line(line, quoted=line.line == quoted))
+
+
+def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
+    """Return a line; one that is not quoted is cut to LONGEST_NEIGHBOUR, between words: half a secret has no known look."""
+    if quoted or len(line.text) <= LONGEST_NEIGHBOUR:
+        return ContextLine(line, quoted)
+    beginning = line.text[: LONGEST_NEIGHBOUR + 1].rsplit(" ", 1)[0][:LONGEST_NEIGHBOUR]
+    return ContextLine(Evidence(line.file, line.line, f"{beginning} …"), quoted)
+
+
+def around(line: Evidence) -> Stretch:
+    """Return the place of a line with its neighbours."""
+    return Stretch(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
+
+
+def nearest(known: list[Event], line: int) -> Event:
+    """Return the known line closest to the line with the number `line`; `known` are sorted."""
+    after = bisect_left(known, line, key=lambda candidate: candidate.line)
+    return min(known[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
+
+
+def closest(known: list[Event], moment: int) -> list[Event]:
+    """Return the few known lines at about the time `moment`, the closest first."""
+    begin, end = (bisect_left(known, moment + away, key=attrgetter("time_us")) for away in (-ROUNDING, ROUNDING + 1))
+    return sorted(known[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MOST_OF_OTHER_NODE]
+
+
+def in_order(time_us: int, previous: int) -> int:
+    """Return the time of a line that follows another: in the same second it is not earlier, as agents log no fractions."""
+    return previous if time_us < previous and time_us // 1_000_000 == previous // 1_000_000 else time_us
+
+
+def clock_time(text: str) -> int | None:
+    """Return the clock time with which a line begins, in microseconds of its day."""
+    match = CLOCK.search(text, 0, LINE_HEAD)
+    if not match:
+        return None
+    hours, minutes, seconds, fraction = match.groups()
+    return (int(hours) * 3600 + int(minutes) * 60 + int(seconds)) * 1_000_000 + int((fraction or "0").ljust(6, "0"))
+
+
+def clock_difference(clock: int, other: int) -> int:
+    """Return how long a clock time is after another, which may be on the other side of midnight."""
+    return (clock - other + DAY_US // 2) % DAY_US - DAY_US // 2
+
+
+def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
+    """Return the context of each of the first quoted lines."""
+    first, reader = list(dict.fromkeys(quoted))[:MOST_LINES], ContextReader(incident)
+    reader.read_ahead(around(line) for line in first if reader.known_lines(line.file))
+    near = {line: reader.timed_lines(around(line), line.line) for line in first}
+    elsewhere = {line: list(islice(reader.other_stretches(lines), MOST_OTHER_NODES)) for line, lines in near.items()}
+    reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
+    contexts = {
+        line: _in_log(reader, near[line], elsewhere[line])
+        if near[line]
+        else LineContext(None, None, reader.lines_in_document(line))
+        for line in first
+    }
+    return {line: context for line, context in contexts.items() if context.lines}
+
+
+def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[Stretch]) -> LineContext:
+    """Return the lines `near` a quoted one in their order, with those of other nodes between them."""
+    others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=attrgetter("time_us"))
+    quoted = next((line for line in near if line.context.quoted), near[0])
+    lines = tuple(line.context._replace(node=line.node) for line in merge(near, others, key=attrgetter("time_us")))
+    return LineContext(instant(quoted.time_us), quoted.node, lines)

@@ -1,0 +1,156 @@
+"""Events for readers: how severe and how important each is, and which are copies of one message."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
+from operator import itemgetter
+from typing import Any
+
+from ha_report.incident.changes.model import Change
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source
+from ha_report.times import SECOND, utc
+from reports.content.event_table import EventRow, EventTable
+from reports.content.report_data import LineContext, MergedEvent
+from reports.text.formatting import message_text
+
+ERROR_LEVELS = frozenset({"emerg", "alert", "crit", "critical", "fatal", "error", "err"})
+WARNING_LEVELS = frozenset({"warning", "warn"})
+ROUTINE_LEVELS = frozenset({"info", "debug", "trace"})
+# Parts of the names of kinds, so that a new kind seldom needs an entry here.
+WARNING_KINDS = (
+    "fencing-", "lost", "unclean", "died", "paused", "twice", "second-dc", "banned", "cannot-run", "restarted", "given-up",
+)  # fmt: skip
+IMPORTANT_KINDS = (
+    "operation-result", "action-planned", "failed", "fail-count", "timeout", "quorum", "membership", "dc-", "node-", "stack-",
+)  # fmt: skip
+ROUTINE_KINDS = (
+    "setup-",
+    "fencer-answer",
+    "cib-unsigned",
+    "cib-empty",
+    "action-confirmed",
+)  # logged at every start or transition, whatever happened
+RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
+
+QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are no events
+
+
+def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = ()) -> EventTable:
+    """Return all events in their order, with severity and weight; results of the operations in `failures` are errors."""
+    columns = by_column(events)
+    failure_lines = {source for failure in failures for source in failure.sources}
+    of_failures = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
+    ratings = [*map(_rating, columns.kind, columns.level, columns.operation, columns.interval_ms, of_failures)]
+    return EventTable(
+        time_us=columns.time_us,
+        node=tuple(node or writer for node, writer in zip(columns.node, columns.writer, strict=True)),
+        kind=columns.kind,
+        severity=tuple(map(itemgetter(0), ratings)),
+        text=columns.text,
+        resource=columns.resource,
+        operation=columns.operation,
+        file=columns.file,
+        line=columns.line,
+        weight=tuple(map(itemgetter(1), ratings)),
+    )
+
+
+@per_incident
+def table_of(incident: Incident) -> EventTable:
+    """Return the events of an incident as a table."""
+    return event_table(incident.event_rows, incident.failed_operations)
+
+
+def by_column(events: Sequence[Event]) -> Any:
+    """Return an Event that has a whole column in each field."""
+    return Event._make(zip(*events, strict=True) if events else [()] * len(Event._fields))
+
+
+def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
+    """Yield a row for each change, so that the search of the page finds it."""
+    for change in changes:
+        resource = next(iter(change.resources), None)
+        for source in change.sources[:1]:
+            yield EventRow(
+                utc(change.time_us), change.node, CHANGE, "notice", change.sentence, resource, None, source, 1
+            )
+
+
+def quoted_rows(
+    quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: EventTable
+) -> tuple[EventRow, ...]:
+    """Return a row for each quoted line that is no event, so that the search of the page finds it."""
+    lines = {Source(line.file, line.line): line for line in quoted}
+    for number in events.numbers_at(lines):
+        lines.pop(events.row(number).source, None)
+    places = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
+    return tuple(
+        EventRow(*places[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
+        for source, line in lines.items()
+    )
+
+
+@lru_cache(maxsize=4096)  # there are a million events, but few combinations
+def _rating(
+    kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_of_failure: bool
+) -> tuple[str, int]:
+    """Return severity and weight of an event."""
+    severity = severity_of(kind, level, failed=is_of_failure and kind.startswith(RESULT_KINDS))
+    is_probe = operation == "monitor" and interval_ms == 0
+    return severity, 3 if severity == "error" else weight_of(kind, level, severity, is_probe=is_probe)
+
+
+def _has_any(kind: str, parts: tuple[str, ...]) -> bool:
+    return any(part in kind for part in parts)
+
+
+def severity_of(kind: str, level: str | None, *, failed: bool) -> str:
+    """Return "error", "warning" or "notice"."""
+    if _has_any(kind, ROUTINE_KINDS):
+        return "notice"
+    if failed or level in ERROR_LEVELS:
+        return "error"
+    return "warning" if level in WARNING_LEVELS or _has_any(kind, WARNING_KINDS) else "notice"
+
+
+def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) -> int:
+    """Return how much an event that is no error matters to a reader: 2 much, 1 little, 0 routine."""
+    if _has_any(kind, ROUTINE_KINDS):
+        return 0
+    if severity == "warning" or (not is_probe and _has_any(kind, IMPORTANT_KINDS)):
+        return 2
+    return 0 if level in ROUTINE_LEVELS else 1
+
+
+def copies_in(events: EventTable) -> list[tuple[int, ...]]:
+    """Return the numbers of the rows that are copies of one message in the same second, the most precise of each first.
+
+    Pacemaker writes most messages both to its own log and to syslog; those in syslog lack the text after "|" and the
+    fraction of the second.
+    """
+    messages = {text: message_text(text) for text in set(events.text)}
+    seconds = (object() if time_us is None else time_us // SECOND for time_us in events.time_us)  # no time, no copies
+    columns = seconds, events.node, events.kind, events.resource, events.operation, map(messages.get, events.text)
+    firsts: dict[tuple[object, ...], int] = {}
+    groups: dict[int, list[int]] = {}
+    for number, key in enumerate(zip(*columns, strict=True)):
+        if (first := firsts.setdefault(key, number)) != number:
+            groups.setdefault(first, [first]).append(number)
+
+    def precision(number: int) -> tuple[bool, int]:
+        return (events.time_us[number] or 0) % SECOND > 0, len(events.text[number])
+
+    return [tuple(dict.fromkeys((max(group, key=precision), *group))) for group in groups.values()]
+
+
+def severest(events: EventTable, copies: Iterable[int]) -> int:
+    """Return the number of the copy that decides their severity and weight."""
+    return max(sorted(copies), key=events.weight.__getitem__)
+
+
+def merged(events: EventTable, copies: tuple[int, ...]) -> MergedEvent:
+    """Return the rows with the numbers `copies` as one event: the text of the first, the highest severity."""
+    worst = severest(events, copies)
+    row = events.row(copies[0])._replace(severity=events.severity[worst], weight=events.weight[worst])
+    sources = (Source(events.file[number], events.line[number]) for number in copies)
+    return MergedEvent(row, tuple(dict.fromkeys(sources)), copies)

@@ -1,0 +1,164 @@
+"""Which events and which steps of a long story an output shows: errors and what happened near them come first."""
+
+import heapq
+from bisect import bisect, bisect_left
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from datetime import datetime, timedelta
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.grouping import in_runs
+from ha_report.incident.model.core import Source
+from ha_report.incident.story.model import FactStep
+from ha_report.incident.tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
+from ha_report.times import microseconds, utc
+from reports.content.event_importance import copies_in, merged, severest
+from reports.content.event_table import EventRow, EventTable
+from reports.content.report_data import Excerpt, StoryStep
+
+FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")
+MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
+MOST_KEY_EVENTS = 20
+MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
+MOST_OF_A_KIND = 3  # a fourth failure of the same monitor is nothing new
+PROVING = (-100, 0)  # the rank of a line of the proof, before all others
+RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "operation-ended")  # kinds
+WORTH_FOLDING = 3  # steps: fewer take no more room than the line that says that they are folded
+
+
+def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Collection[Source] = ()) -> Excerpt:
+    """Return the events that a page has room for: the `proof`, severe ones and those near one of `failures`, then rare ones."""
+    times = sorted(failures)
+    copies = {group[0]: group for group in copies_in(events)}
+    shown_as = {number: first for first, group in copies.items() for number in group}
+    when = [END_OF_TIME if time_us is None else time_us for time_us in events.time_us]
+    order = sorted(dict.fromkeys(shown_as.get(number, number) for number in range(events.size)), key=when.__getitem__)
+    near = all_near([when[number] for number in order], times)
+    ranks = event_ranks(events, [severest(events, copies[each]) if each in copies else each for each in order], near)
+    proving = {shown_as.get(number, number) for number in events.numbers_at(proof)}
+    ranks = [PROVING if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
+    best = {
+        place: merged(events, copies.get(order[place], (order[place],)))
+        for place in heapq.nsmallest(MOST_SHOWN, range(len(order)), key=ranks.__getitem__)
+    }
+    rows = [event.row for event in best.values()]
+    failed = {(row.resource, row.operation) for row in rows if row.kind == RESULT and row.severity == "error"}
+    key = [
+        place
+        for place, event in best.items()
+        if ranks[place] == PROVING or (is_key(event.row, times, failed) and ranks[place][1] < MOST_OF_A_KIND)
+    ]
+    return Excerpt(
+        key=tuple(best[place] for place in sorted(key[:MOST_KEY_EVENTS])),
+        shown=tuple(best[place] for place in sorted(best)),
+        total=len(order),
+        copies=tuple(copies.values()),
+    )
+
+
+def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str | None, str | None]]) -> bool:
+    """Return whether an event may be a key event: it is important, and belongs to one of the `failures`, if there are any.
+
+    `failed` are the resources and operations whose failed results are among the events; other daemons only repeat these.
+    """
+    if row.weight <= 1 or row.time is None or (row.kind in REPEATING and (row.resource, row.operation) in failed):
+        return False
+    if not failures:
+        return True
+    before_us = EXCERPT_AROUND if row.severity == "error" else EXCERPT_LEAD_IN
+    return is_near(row.time, failures, timedelta(microseconds=before_us))
+
+
+def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:
+    """Return a sort key for some events, the first to show has the least: by weight, then by how often its like came before."""
+    seen: dict[tuple[object, ...], int] = {}
+    ranks = []
+    _, nodes, kinds, severities, _, resources, operations, _, _, weights = events
+    for number, near in zip(numbers, near_failure, strict=True):
+        alike = (near, kinds[number], nodes[number], resources[number], operations[number], severities[number])
+        count = seen.get(alike, 0)
+        seen[alike] = count + 1
+        ranks.append((-2 * weights[number] - 3 * near, count))  # what led to a failure outweighs an error far from it
+    return ranks
+
+
+def all_near(times_us: list[int], failures: list[datetime]) -> bytearray:
+    """Return for each of `times_us` whether it is near one of `failures`; both are sorted."""
+    near, end = bytearray(len(times_us)), 0
+    for failure in failures:
+        begin = bisect_left(times_us, microseconds(failure - timedelta(microseconds=EXCERPT_AROUND)), end)
+        end = bisect_left(times_us, microseconds(failure + timedelta(microseconds=EXCERPT_AROUND)), begin)
+        near[begin:end] = b"\1" * (end - begin)
+    return near
+
+
+class StoryPart(NamedTuple):
+    """Neighbouring steps of the story that are all shown, or all folded."""
+
+    steps: tuple[StoryStep, ...]
+    folded: bool
+
+
+def shortened_story(story: Sequence[StoryStep], most: int) -> list[StoryPart]:
+    """Return the whole story in order of time, all but about `most` of its steps folded."""
+    chosen = important_steps(story, most)
+    runs = [(is_chosen, tuple(run)) for is_chosen, run in groupby(range(len(story)), key=chosen.__contains__)]
+    shown = {number for is_chosen, run in runs if is_chosen or len(run) < WORTH_FOLDING for number in run}
+    return [
+        StoryPart(tuple(story[number] for number in run), folded=not is_shown)
+        for is_shown, run in groupby(range(len(story)), key=shown.__contains__)
+    ]
+
+
+def story_step(step: FactStep) -> StoryStep:
+    """Return a step as the plain data of a report."""
+    return StoryStep(
+        utc(step.time_us), step.node, step.severity, step.kind, step.sentence, step.source, step.statement.facts
+    )
+
+
+def key_steps(story: Sequence[StoryStep], most: int) -> list[StoryStep]:
+    """Return the `most` important steps, in order of time."""
+    return [story[number] for number in sorted(important_steps(story, most))]
+
+
+def important_steps(story: Sequence[StoryStep], most: int) -> set[int]:
+    """Return the numbers of the steps to show: the failure, the fencing, the last step, other errors, and what is near them."""
+    if len(story) <= most:
+        return set(range(len(story)))
+    ranks = dict(step_ranks(story))
+    ordered = dict.fromkeys([*_essential_steps(story), *sorted(ranks, key=ranks.__getitem__)])
+    return set(list(ordered)[:most])
+
+
+def _essential_steps(story: Sequence[StoryStep]) -> list[int]:
+    """Return the numbers of the error with which the latest trouble began, of its last fencing, and of the last step."""
+    errors = [(step.time, number) for number, step in enumerate(story) if step.severity == "error" and step.time]
+    troubles = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= timedelta(microseconds=EXCERPT_AROUND))
+    onset = [run[0][1] for run in troubles[-1:]]
+    later = range(onset[0] if onset else 0, len(story))
+    fencings = [number for number in later if story[number].kind in FENCING_STEPS]
+    return [*onset, *fencings[-1:], *[number for number in later if story[number].kind not in MINOR_STEPS][-1:]]
+
+
+def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, int]]]:
+    """Yield the number and the sort key of each step, the latest first.  Minor steps and frequent repetitions rank last."""
+    errors = sorted(step.time for step in story if step.severity == "error" and step.time)
+    seen: Counter[str] = Counter()
+    for number, step in reversed(list(enumerate(story))):
+        seen[step.sentence] += 1
+        is_minor = seen[step.sentence] > MOST_OF_A_KIND or step.kind in MINOR_STEPS
+        is_grave = step.severity == "error" or step.kind in FENCING_STEPS
+        yield number, (is_minor, 0 if is_grave else 2 - is_near(step.time, errors))
+
+
+def is_near(
+    time: datetime | None, failures: list[datetime], before: timedelta = timedelta(microseconds=EXCERPT_AROUND)
+) -> bool:
+    """Return whether `time` is shortly `before` or after one of `failures`, which are sorted."""
+    if time is None:
+        return False
+    following = bisect(failures, time - timedelta(microseconds=EXCERPT_AROUND))
+    return following < len(failures) and failures[following] <= time + before

@@ -1,0 +1,25 @@
+"""What the kernel logged just before a failure.  It often has the cause in words that no rule knows."""
+
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.system_log import hosts_near, lines_between
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.tolerances import STALL_REPORTED
+from ha_report.incident.troubles.model import TimeRange
+from ha_report.times import microseconds
+
+MOST_LINES = 8
+
+
+def kernel_lines(incident: Incident, finding: Finding | None) -> tuple[Evidence, ...]:
+    """Return the last messages of the kernel on the node of an error, each once."""
+    if finding is None or finding.time is None or finding.severity != "error":
+        return ()
+    period = TimeRange(microseconds(finding.time) - STALL_REPORTED, microseconds(finding.time))
+    hosts = hosts_near(incident, finding.node, period)
+    by_message: dict[str, Evidence] = {}
+    for _, line in sorted(lines_between(incident, finding.node, *period)):
+        fields = incident.fields_of(line.text) if "kernel" in line.text else None
+        if fields and fields.program == "kernel" and fields.node in hosts:
+            by_message.setdefault(fields.message, line)
+    return tuple(by_message.values())[-MOST_LINES:]

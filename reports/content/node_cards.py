@@ -1,0 +1,101 @@
+"""A card for each node: its state, what runs and what failed on it, and the fail counts."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from operator import itemgetter
+from typing import NamedTuple
+
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import FailCount, NodeState, ResourceState, base_name
+from ha_report.incident.tolerances import ONE_GATHERING
+from ha_report.numerals import natural
+from reports.summary.summary_data import FailureGroup
+
+CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
+
+
+class NodeCard(NamedTuple):
+    """A node with what runs on it and what failed on it."""
+
+    node: NodeState
+    resources: tuple[ResourceState, ...]
+    failures: tuple[FailureGroup, ...]
+    fail_counts: tuple[FailCount, ...]
+    from_snapshot: bool  # False: only logs or failures name the node, so its state is unknown
+    no_longer_listed: tuple[FailureGroup, ...] = ()  # those of `failures` that the last output of crm_mon does not list
+
+    @property
+    def listed_failures(self) -> tuple[FailureGroup, ...]:
+        """The failures that the cluster still lists, as far as known."""
+        return tuple(group for group in self.failures if group not in self.no_longer_listed)
+
+
+def node_names(incident: Incident) -> list[str]:
+    """Return the nodes that a snapshot, a failure or a log names, node2 before node10.
+
+    If a snapshot lists the nodes, the folder of a node counts only if it holds a log.
+    """
+    names = {
+        *(node.name for node in incident.nodes),
+        *(resource.node for resource in incident.resources),
+        *(failed.node for failed in incident.failed_operations),
+        *(entry.node for entry in incident.inputs if entry.events or not incident.nodes),
+    }
+    return sorted(filter(None, names), key=natural)
+
+
+def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
+    """Return a card for each node."""
+    known, status_files = {node.name: node for node in incident.nodes}, last_status_files(incident)
+
+    def card(name: str) -> NodeCard:
+        failures = tuple(group for group in failure_groups if group.first.node == name)
+        unlisted = (group for group in failures if status_files.isdisjoint(line.file for line in group.sources))
+        return NodeCard(
+            node=known.get(name) or NodeState(name, None),
+            resources=tuple(resource for resource in incident.resources if resource.node == name and resource.runs),
+            failures=failures,
+            fail_counts=tuple(count for count in incident.fail_counts if count.node == name),
+            from_snapshot=name in known,
+            no_longer_listed=tuple(unlisted) if status_files else (),
+        )
+
+    return tuple(map(card, node_names(incident)))
+
+
+def last_status_files(incident: Incident) -> frozenset[str]:
+    """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
+    shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    latest_us = max((snapshot.time_us or 0 for snapshot in shown), default=0)
+    return frozenset(snapshot.file for snapshot in shown if latest_us - (snapshot.time_us or 0) <= ONE_GATHERING)
+
+
+def resource_with_role(resource: ResourceState) -> str:
+    """Return the name of an instance, with its role unless that is Started: "p_state (Promoted)"."""
+    return f"{resource.id} ({resource.role})" if resource.role not in (None, "Started") else resource.id
+
+
+def fail_count_texts(card: NodeCard) -> list[str]:
+    """Return the fail counts on a node: "r_ip 2 (migration-threshold 3)"; without a threshold that never applies."""
+    return [
+        f"{count.resource} {count.value} (migration-threshold {count.ban_threshold})"
+        if count.ban_threshold
+        else f"{count.resource} {count.value}"
+        for count in card.fail_counts
+        if count.value != "0"
+    ]
+
+
+def counts_by_resource(fail_counts: Iterable[FailCount]) -> CountsByResource:
+    """Return the fail counts of each resource."""
+    counts: dict[str, list[tuple[int, FailCount]]] = defaultdict(list)
+    for number, count in enumerate(fail_counts):
+        counts[count.resource].append((number, count))
+    return dict(counts)
+
+
+def counts_by_node(resource: ResourceState, counts: CountsByResource) -> dict[str, str]:
+    """Return the fail counts of a resource, node -> value; Pacemaker counts for "p_state" what it shows as "p_state:0"."""
+    names = {resource.id, base_name(resource.id)}
+    numbered = [entry for name in names for entry in counts.get(name, ())]
+    return {count.node: count.value for _, count in sorted(numbered, key=itemgetter(0))}

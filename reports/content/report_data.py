@@ -1,0 +1,249 @@
+"""The report as plain data: what the page, the files and the terminal show besides the summary.
+
+Times are aware datetimes in UTC; unknown is None.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from ha_report.incident.changes.model import Change
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.history.downtime import Gap
+from ha_report.incident.model.core import (
+    Evidence,
+    FailCount,
+    FailedOperation,
+    InputFile,
+    NodeState,
+    ResourceState,
+    Source,
+    base_name,
+)
+from ha_report.incident.nodes.node_differences import NodeDifference
+from ha_report.incident.results.finding import Finding, Topic
+from ha_report.incident.results.placement_answers import ClusterAnswers
+from ha_report.incident.wording.statements import WordedFact
+from reports.content.event_table import EventRow, EventTable
+from reports.content.node_cards import NodeCard
+from reports.summary.summary_data import FailureGroup, Summary
+
+
+class MergedEvent(NamedTuple):
+    """An event with its copies in other logs merged into it."""
+
+    row: EventRow
+    sources: tuple[Source, ...]
+    numbers: tuple[int, ...]  # of the event rows that are copies of it, `row` first
+
+
+class StoryStep(NamedTuple):
+    """One step of what happened, in the words of an operator."""
+
+    time: datetime | None
+    node: str | None
+    severity: str  # "error" for what went wrong, "good" for what works again, else "notice"
+    kind: str  # "failed", "moved", "lost", ...
+    sentence: str
+    source: Source | None  # a line that reports it
+    facts: tuple[str, ...] = ()  # the ids of those that it tells
+
+
+class Excerpt(NamedTuple):
+    """The events that a page has room for, in order of time."""
+
+    key: tuple[MergedEvent, ...]  # the few that matter most
+    shown: tuple[MergedEvent, ...]  # the rows of the table without scripts, key events included
+    total: int  # of all events, copies not counted
+    copies: tuple[tuple[int, ...], ...]  # the numbers of the rows that are copies of one event, the most precise first
+
+
+class ContextLine(NamedTuple):
+    """A line that is quoted as proof, or is near such a line."""
+
+    line: Evidence
+    quoted: bool
+    node: str | None = None  # whose log has it; None: the file is no log
+
+
+class LineContext(NamedTuple):
+    """A quoted line among its neighbours, and among what other nodes logged at that moment."""
+
+    time: datetime | None  # of the quoted line; None: its file is no log
+    node: str | None
+    lines: tuple[ContextLine, ...]  # in order of time
+
+
+class ConfigurationRow(NamedTuple):
+    """One value in the configuration."""
+
+    kind: str  # "property", "default", "parameter", "meta", "operation", "location", "colocation", "order", "ticket"
+    subject: str | None  # the resource it is for; None: the cluster as a whole
+    name: str
+    value: str
+    source: Source
+
+
+class Placement(NamedTuple):
+    """Where a resource ran, and when."""
+
+    resource: str
+    node: str
+    role: str | None
+    begin: datetime | None
+    end: datetime | None
+
+
+class Mark(NamedTuple):
+    """An incident at one moment of the timeline, or several of the same kind within a short time."""
+
+    time: datetime
+    kind: str  # "failed", "fenced", "not-fenced", "lost", "quorum-lost", "quorum", "transition", "stopped", "change", "cleaned"
+    words: tuple[tuple[str, str], ...]  # name and value of what its sentence mentions
+    evidence: tuple[Evidence, ...]  # a few of the lines that report it; the text without time and host
+    times: int = 1
+    last: datetime | None = None  # time of the latest of several
+    facts: tuple[str, ...] = ()  # the ids of those that it tells; a plan or a transition is none
+
+
+class Bar(NamedTuple):
+    """A time that a node or a resource spent in one state."""
+
+    begin: datetime
+    end: datetime
+    state: str  # of a node "online", "lost", ...; of a resource "started", "promoted", "down", "twice", ...
+    node: str | None = None  # where the resource ran
+    dc: bool = False  # the node was the DC
+    number: int = 0  # of the nodes that run a clone, or of changes too short to be drawn
+    evidence: Evidence | None = None
+    track: int = 0  # position from the top among bars that overlap
+    tracks: int = 1  # number of bars that overlap
+    facts: tuple[str, ...] = ()  # the ids of those that it draws
+    outage: Fact | None = None  # whose begin or length its label tells; the bar may show only a part of it
+
+
+class Lane(NamedTuple):
+    """One row of the timeline."""
+
+    name: str
+    kind: str  # "node", "resource", "group", "clone", "partitions", "transitions", "changes", ...
+    bars: tuple[Bar, ...] = ()
+    marks: tuple[Mark, ...] = ()
+    members: tuple["Lane", ...] = ()  # lanes that are folded into this one
+    note: str | None = None  # the agent of a resource
+    instance_of: str | None = None  # the cloned resource, if the lane has the name of a node that ran it
+
+
+class Density(NamedTuple):
+    """The number of log lines and of errors over time, in bins of equal length."""
+
+    bins: int
+    most: tuple[int, int]  # the highest number of lines, and of errors, in a bin
+    counts: tuple[tuple[int, int, int], ...]  # number of the bin, lines, errors; without empty bins
+
+
+class Timeline(NamedTuple):
+    """The incident as lanes over time."""
+
+    begin: datetime
+    end: datetime
+    focus: tuple[datetime, datetime] | None  # the time of the failures, if it is a small part of the whole
+    letters: dict[str, str]  # node -> its letter
+    nodes: tuple[Lane, ...]  # those that something happened to, as the next
+    resources: tuple[Lane, ...]
+    quiet: tuple[Lane, ...]  # all other nodes and resources
+    cluster: tuple[Lane, ...]  # partitions, transitions, changes of the configuration
+    density: tuple[Density, ...]  # from coarse to fine
+
+    @property
+    def lanes(self) -> tuple[Lane, ...]:
+        """The lanes from the top, without the members of groups and clones."""
+        return (*self.nodes, *self.resources, *self.quiet, *self.cluster)
+
+
+class PostmortemBlock(NamedTuple):
+    """A paragraph, a quotation, a list or a table of the postmortem."""
+
+    kind: str  # "paragraph", "quotation", "list", "table"
+    rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
+    facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of those that it tells
+
+
+class Postmortem(NamedTuple):
+    """The account of an incident for people who do not run the cluster."""
+
+    title: str
+    sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading
+
+
+@dataclass(kw_only=True, eq=False, repr=False)
+class Report(Summary):
+    """Everything that the outputs show of an incident; the fields with a default are only in its files."""
+
+    sources: tuple[str, ...]  # as given on the command line
+    nodes: tuple[NodeState, ...]
+    resources: tuple[ResourceState, ...]
+    fail_counts: tuple[FailCount, ...]
+    failed_operations: tuple[FailedOperation, ...]
+    failure_groups: tuple[FailureGroup, ...]
+    cards: tuple[NodeCard, ...]
+    story: tuple[StoryStep, ...]
+    inputs: tuple[InputFile, ...]
+    notes: tuple[str, ...]
+    timeline: Timeline | None  # None: no event has a time
+    contexts: Mapping[Evidence, LineContext]  # by the quoted line
+    excerpt: Excerpt  # for a terminal it is empty, unless there is no story
+    events: EventTable = EventTable()  # noqa: RUF009 - a tuple
+    quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
+    facts: tuple[WordedFact, ...] = ()
+    placement: tuple[Placement, ...] = ()
+    downtime: tuple[Gap, ...] = ()
+    settings: tuple[ConfigurationRow, ...] = ()
+    changes: tuple[Change, ...] = ()
+    answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
+    left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
+    older: tuple[Finding, ...] = ()  # failures from before the logs
+    differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
+    kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
+    postmortem: Postmortem | None = None
+
+    @property
+    def headlines(self) -> tuple[Finding, ...]:
+        """The findings that are the headline of the report, or of one of its incidents."""
+        verdicts = [chapter.verdict for chapter in self.chapters] or [self.verdict]
+        return tuple(verdict.finding for verdict in verdicts if verdict.finding is not None)
+
+    @property
+    def findings_below(self) -> tuple[Finding, ...]:
+        """The findings that are no headline."""
+        headlines = set(map(id, self.headlines))
+        return tuple(finding for finding in self.findings if id(finding) not in headlines)
+
+    @property
+    def zone_name(self) -> str:
+        """The name of the zone in which its times are: "UTC", "UTC+09:00"."""
+        return next((time.tzname() for time in self.window if time), None) or "UTC"
+
+    @property
+    def advice(self) -> tuple[Finding, ...]:
+        """Those of the other findings that are about what may happen, not about what happened."""
+        return tuple(finding for finding in self.other_findings if finding.claim.is_about_future)
+
+    @property
+    def dormant_bugs(self) -> tuple[Finding, ...]:
+        """The findings on known bugs of which the files show no sign."""
+        bugs = (finding for finding in self.other_findings if finding.claim.topic is Topic.KNOWN_BUG)
+        return tuple(finding for finding in bugs if finding.severity == "notice")
+
+    @property
+    def unplaced(self) -> tuple[ResourceState, ...]:
+        """The resources that ran on no node at the snapshot; a clone counts once."""
+        running = {base_name(resource.id) for resource in self.resources if resource.runs}
+        by_name = {base_name(resource.id): resource for resource in self.resources}
+        return tuple(resource._replace(id=name) for name, resource in by_name.items() if name not in running)
+
+    @property
+    def snapshot_known(self) -> bool:
+        """Whether a snapshot shows the state of nodes or resources."""
+        return bool(self.nodes or self.resources)

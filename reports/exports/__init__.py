@@ -1,0 +1,1 @@
+"""The outputs for programs: JSON, CSV, Nagios and Prometheus."""

@@ -1,0 +1,144 @@
+"""The formats of monitoring systems: the line of a Nagios plugin, and Prometheus's text format.
+
+Both go by the state when the files end.  A failure that is over raises no alarm.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from enum import IntEnum
+from typing import NamedTuple
+
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.times import SECOND
+from reports.findings.labelled_parts import short_title
+from reports.summary.state_lines import CERTAIN, is_state_unknown
+from reports.summary.summary_data import Summary
+from reports.text.control_characters import one_line
+
+LONGEST_STATUS_TEXT = 100  # characters of the first line, without its performance data
+LONGEST_TEXT = 800  # characters of the long output, so that all fits into the 1,024 that old versions of NRPE pass on
+STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."
+STATE_HELP = f"The state of the cluster: {STATUS_HELP}"
+AUDIT_STATUS_HELP = f"Whether the next failover will work: {STATUS_HELP}"
+
+
+class PluginStatus(IntEnum):
+    """The exit status of a monitoring plugin."""
+
+    OK = 0
+    WARNING = 1
+    CRITICAL = 2
+    UNKNOWN = 3
+
+
+class Gauge(NamedTuple):
+    """A metric with its samples."""
+
+    name: str  # without "ha_report_"
+    help: str
+    samples: Sequence[tuple[Mapping[str, str | None], float]]  # labels and value
+
+
+def status_of(state: ServiceState) -> PluginStatus:
+    """Return critical if a service is down, and a warning if one may be or if a node or a fence device is."""
+    if state.members.is_split or any(outage.trouble in CERTAIN for outage in state.outages):
+        return PluginStatus.CRITICAL
+    if state.has_trouble or state.hidden or state.fence_devices_down:
+        return PluginStatus.WARNING
+    return PluginStatus.UNKNOWN if is_state_unknown(state) else PluginStatus.OK
+
+
+def plugin_line(status: PluginStatus, texts: Iterable[str], numbers: Mapping[str, int] | None = None) -> str:
+    """Return the output of a plugin: the texts that fit into its first line, and the others in a line each.
+
+    "|" begins the performance data, so no text may have one.
+    """
+    parts = [one_line(text).replace("|", "/") for text in texts if text]
+    head = f"CLUSTER {status.name} - "
+    room = LONGEST_STATUS_TEXT - len(head)
+    fitting = sum(len("; ".join(parts[: count + 1])) <= room for count in range(len(parts)))
+    first = head + _cut("; ".join(parts[: fitting or 1]), room)
+    if numbers:
+        first += " | " + " ".join(f"{name}={number}" for name, number in numbers.items())
+    long_output = _cut("\n".join(parts[fitting:]), LONGEST_TEXT)
+    return f"{first}\n{long_output}" if long_output else first
+
+
+def _cut(text: str, most: int) -> str:
+    return text if len(text) <= most else f"{text[: most - 3]}..."
+
+
+def nagios(summary: Summary) -> str:
+    """Return what is down, then why, then the counts and the time."""
+    summary = summary.in_local_time
+    state, status, finding = summary.state, status_of(summary.state), summary.verdict.finding
+    is_current = status in (PluginStatus.WARNING, PluginStatus.CRITICAL) and finding and finding.claim.over_us is None
+    first = [part.whole for part in summary.answer if part.kind not in ("plain", "source")]
+    rest = [part.whole for part in summary.answer if part.kind in ("plain", "source")]
+    why = short_title(summary.verdict.sentence) if is_current else ""
+    return plugin_line(status, [*first, why, *rest], _counts(state))
+
+
+def _counts(state: ServiceState) -> dict[str, int]:
+    """Return the numbers of nodes and resources; none where the files would give a false zero."""
+    if is_state_unknown(state):
+        return {}
+    return {
+        "nodes": state.members.total,
+        "nodes_online": state.members.online,
+        "resources": state.resources,
+        "resources_running": state.resources_running,
+    }
+
+
+def prometheus(summary: Summary) -> str:
+    """Return the metrics of a summary."""
+    return exposition(_gauges(summary), summary.cluster.name)
+
+
+def unknown_status(command: str | None) -> str:
+    """Return the metrics of `show` or `audit` when it could read nothing, as when the cluster is stopped."""
+    name, description = ("audit_status", AUDIT_STATUS_HELP) if command == "audit" else ("status", STATE_HELP)
+    return exposition([Gauge(name, description, [({}, PluginStatus.UNKNOWN.value)])], None)
+
+
+def _gauges(summary: Summary) -> Iterator[Gauge]:
+    state, finding = summary.state, summary.verdict.finding
+    yield Gauge("status", STATE_HELP, [({}, status_of(state).value)])
+    if state.time_us is not None:
+        yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
+    for name, count in _counts(state).items():
+        yield Gauge(name, f"The number of {name.replace('_', ' ')}.", [({}, count)])
+    running = [({"resource": name}, int(runs)) for name, runs in summary.running]
+    yield Gauge("resource_running", "1 if a resource runs on any node, else 0.", running)
+    if not is_state_unknown(state):
+        yield Gauge("resources_hidden", "Stopped resources that the status does not name.", [({}, state.hidden)])
+    outages = [({"resource": outage.name, "trouble": outage.trouble}, outage.since_us) for outage in state.outages]
+    nodes = [({"node": node.name}, node.since_us) for node in state.members.down]
+    for name, what, found in (("outage", "service that does not run as it should", outages), ("node_down", "node that is down or lost", nodes)):  # fmt: skip
+        yield Gauge(name, f"1 for each {what}.", [(labels, 1) for labels, _ in found])
+        times = [(labels, since_us // SECOND) for labels, since_us in found if since_us is not None]
+        yield Gauge(f"{name}_since_timestamp_seconds", f"Since when, for each {what}.", times)
+    counts = Counter(each.severity for each in summary.findings)
+    by_severity = [({"severity": severity}, counts[severity]) for severity in ("error", "warning", "notice")]
+    yield Gauge("findings", "The number of findings, with those that are over.", by_severity)
+    if finding:
+        labels = {name: getattr(finding, name) for name in ("rule", "symptom", "resource", "node")}
+        labels["confidence"] = summary.verdict.confidence
+        yield Gauge("cause_info", "The leading finding.", [(labels, 1)])
+
+
+def exposition(gauges: Iterable[Gauge], cluster: str | None) -> str:
+    """Return gauges in the text format; samples have no time, as node_exporter rejects files with one."""
+    lines = []
+    for name, description, samples in gauges:
+        if samples:
+            lines += [f"# HELP ha_report_{name} {description}", f"# TYPE ha_report_{name} gauge"]
+        values = {_labels({"cluster": cluster, **labels}): value for labels, value in samples}
+        lines += [f"ha_report_{name}{labels} {value}" for labels, value in values.items()]
+    return "\n".join(lines)
+
+
+def _labels(labels: Mapping[str, str | None]) -> str:
+    escaped = {name: one_line(text).replace("\\", r"\\").replace('"', r"\"") for name, text in labels.items() if text}
+    return "{" + ",".join(f'{name}="{text}"' for name, text in escaped.items()) + "}" if escaped else ""

@@ -1,0 +1,378 @@
+"""`report.json`, for programs: the contract "ha-report/1", described by docs/report.schema.json.
+
+Each event, failure and finding is on a line of its own, so that line tools can compare two reports.
+"""
+
+from __future__ import annotations
+
+import json
+from functools import lru_cache
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+from ha_report.incident.history.service_state import Outage
+from ha_report.times import SECOND, utc
+from reports.content.node_cards import counts_by_node, counts_by_resource
+from reports.text.control_characters import encodable
+from reports.text.formatting import LINES_AT_ONCE, each_once, iso_time, iso_times
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import datetime
+
+    from ha_report.incident.changes.model import Change
+    from ha_report.incident.facts.model import Fact
+    from ha_report.incident.history.downtime import Gap
+    from ha_report.incident.history.service_state import ServiceState
+    from ha_report.incident.history.time_bounds import Bounds
+    from ha_report.incident.model.core import FailedOperation, InputFile, ResourceState, Source
+    from ha_report.incident.nodes.node_differences import NodeDifference
+    from ha_report.incident.results.finding import Finding, Part
+    from ha_report.incident.results.placement_answers import AnswerReason, ClusterAnswers
+    from reports.content.event_table import EventTable
+    from reports.content.node_cards import CountsByResource
+    from reports.content.report_data import Report, StoryStep
+
+SCHEMA = "ha-report/1"  # report.json begins with it
+
+
+def render(report: Report) -> str:
+    """Return the text of report.json."""
+    return "".join(json_parts(report))
+
+
+def json_parts(report: Report) -> Iterator[str]:
+    """Yield the text of report.json in parts, which can be written without being joined."""
+    before = "{\n"
+    for key, value in without_events(report).items():
+        yield f"{before}{as_json(key)}: "
+        if key == "timeline":
+            yield from json_list(event_lines(report.events))
+        else:
+            yield from [encodable(as_json(value))] if isinstance(value, (str, dict)) else json_list(map(as_json, value))
+        before = ",\n"
+    yield "\n}\n"
+
+
+def json_list(entries: Iterator[str]) -> Iterator[str]:
+    """Yield a JSON list with each of `entries`, which are JSON already, on its own line."""
+    before = "[\n"
+    while lines := ",\n".join(islice(entries, LINES_AT_ONCE)):
+        yield from (before, encodable(lines))
+        before = ",\n"
+    yield "[]" if before == "[\n" else "\n]"
+
+
+as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False).encode  # on one line
+
+
+def without_events(report: Report) -> dict[str, Any]:
+    """Return the content of report.json, keys in the order of the contract; `timeline`, the events, is null."""
+    counts = counts_by_resource(report.fail_counts)
+    return {
+        "schema": SCHEMA,
+        "generator": {"name": "ha-report", "version": report.version},
+        "sources": list(report.sources),
+        "window": {"from": iso(report.window[0]), "to": iso(report.window[1])},
+        "cluster": {
+            "name": report.cluster.name,
+            "stack": report.cluster.stack,
+            "dc": report.cluster.dc,
+            "quorum": report.cluster.quorum,
+            "versions": dict(report.cluster.versions),
+        },
+        "nodes": [
+            {"name": node.name, "state": node.state, "roles": list(node.roles), "clock_offset_s": node.clock_offset_s}
+            for node in (*report.nodes, *report.left_over)
+        ],
+        "resources": [resource_entry(resource, counts) for resource in report.resources],
+        "failed_operations": [failed_entry(failed) for failed in report.failed_operations],
+        "findings": [finding_entry(finding) for finding in report.findings],
+        "story": [story_entry(step) for step in report.story],
+        "timeline": None,
+        "placement": [
+            {
+                "resource": stay.resource,
+                "node": stay.node,
+                "role": stay.role,
+                "from": iso(stay.begin),
+                "to": iso(stay.end),
+            }
+            for stay in report.placement
+        ],
+        "downtime": [gap_entry(gap) for gap in report.downtime],
+        "inputs": [input_entry(entry) for entry in report.inputs],
+        "why": why_entries(report.answers) if report.answers else [],
+        "state": state_entry(report.state),
+        "notes": [str(note) for note in report.notes],
+        "changes": [change_entry(change) for change in report.changes],
+        "differences": [difference_entry(difference) for difference in report.differences],
+        "facts": [fact_entry(*worded) for worded in report.facts],
+        "state_lines": [{"text": part.whole, "facts": list(part.facts)} for part in report.answer],
+    }
+
+
+def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
+    """Return a fact, with its sentence in English."""
+    return {
+        "id": fact.id,
+        "kind": fact.kind.value,
+        "begin": bounds_entry(fact.begin),
+        "end": fact.end and bounds_entry(fact.end),
+        "resource": fact.resource,
+        "node": fact.node,
+        "others": list(fact.others),
+        "sides": [list(side) for side in fact.sides],
+        "how": fact.how,
+        "detail": fact.detail,
+        "reason": fact.reason,
+        "count": fact.occurrences,
+        "follows": fact.follows,
+        "text": text,
+        "sources": [place(source) for source in fact.sources],
+    }
+
+
+def bounds_entry(time: Bounds) -> dict[str, str | None]:
+    """Return the times between which something happened."""
+    return {"earliest": _iso_bound(time.earliest_us), "latest": _iso_bound(time.latest_us)}
+
+
+@lru_cache(maxsize=4096)  # the bounds of a time are mostly equal, and one fact begins where another ends
+def _iso_bound(time_us: int | None) -> str | None:
+    return iso(utc(time_us))
+
+
+def state_entry(state: ServiceState) -> dict[str, Any]:
+    """Return what is down when the files end, and what recovered."""
+    return {
+        "time": iso(utc(state.time_us)),
+        "from": "status" if state.has_status else "logs",
+        "nodes": state.members.total,
+        "nodes_online": state.members.online,
+        "nodes_down": [
+            {"node": node.name, "lost": not node.is_known, "since": iso(utc(node.since_us))}
+            for node in state.members.down
+        ],
+        "resources": state.resources,
+        "resources_running": state.resources_running,
+        "outages": [
+            {
+                "resource": outage.name,
+                "trouble": outage.trouble,
+                "since": iso(utc(outage.since_us)),
+                "why": outage.cause and outage.cause.value,
+                "group": outage.group,
+            }
+            for outage in (*state.outages, *_fencing_outages(state))
+        ],
+        "recovered": [
+            {"resource": recovery.name, "seconds": recovery.longest_us / SECOND, "on_request": recovery.is_requested}
+            for recovery in state.recoveries
+        ],
+        "degraded": [
+            {"resource": clone.name, "running": clone.running, "wanted": clone.wanted} for clone in state.degraded
+        ],
+        "flapping": [
+            {
+                "resource": service.name,
+                "failures": service.failures,
+                "every_seconds": service.every_us / SECOND,
+                "since": iso(utc(service.since_us)),
+            }
+            for service in state.flapping
+        ],
+        "disabled": list(state.disabled),
+        "stopped_as_configured": list(state.stopped_as_configured),
+        "fence_devices_down": list(state.fence_devices_down),
+        "partitions": [list(side) for side in state.members.sides],
+    }
+
+
+def _fencing_outages(state: ServiceState) -> list[Outage]:
+    """Return the fence devices as outages if all of them have failed: fencing itself is then out of service."""
+    return [Outage(name, "down", None, None) for name in state.fence_devices_down if state.is_fencing_down]
+
+
+def iso(time: datetime | None) -> str | None:
+    """Return a time in ISO 8601 with offset."""
+    return None if time is None else iso_time(time)
+
+
+def place(source: Source | None) -> dict[str, Any] | None:
+    """Return the file and number of a line."""
+    return {"file": source.file, "line": source.line} if source else None
+
+
+def gap_entry(gap: Gap) -> dict[str, Any]:
+    """Return when a resource ran nowhere."""
+    seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
+    return {"resource": gap.resource, "from": iso(gap.begin), "to": iso(gap.end), "seconds": seconds}
+
+
+def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[str, Any]:
+    """Return a resource instance with its fail counts by node."""
+    return {
+        "id": resource.id,
+        "agent": resource.agent,
+        "role": resource.role,
+        "node": resource.node,
+        "managed": resource.managed,
+        "failed": resource.failed,
+        "blocked": resource.blocked,
+        "fail_counts": counts_by_node(resource, counts),
+    }
+
+
+def failed_entry(failed: FailedOperation) -> dict[str, Any]:
+    """Return one failed execution with every line that reports it."""
+    return {
+        "resource": failed.resource,
+        "agent": failed.agent,
+        "operation": failed.operation,
+        "interval_ms": failed.interval_ms,
+        "node": failed.node,
+        "call": failed.call,
+        "rc": failed.rc,
+        "rc_text": failed.rc_text,
+        "status": failed.status,
+        "exit_reason": failed.exit_reason,
+        "time": iso(failed.time),
+        "sources": [place(source) for source in failed.sources],
+    }
+
+
+def finding_entry(finding: Finding) -> dict[str, Any]:
+    """Return a finding."""
+    return {
+        "rule": finding.rule,
+        "symptom": finding.symptom,
+        "severity": finding.severity,
+        "confidence": finding.confidence,
+        "title": finding.title,
+        "cause": finding.cause,
+        "parts": [part_entry(part) for part in finding.parts],
+        "resource": finding.resource,
+        "node": finding.node,
+        "time": iso(finding.time),
+        "facts": list(dict.fromkeys((*finding.claim.facts, *finding.claim.stated))),
+        "evidence": [line._asdict() for line in finding.evidence],
+        "remedy": list(finding.remedy),
+        "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],
+        "verify": list(finding.verify),
+        "references": list(finding.references),
+    }
+
+
+def part_entry(part: Part) -> dict[str, Any]:
+    """Return a part of a finding's explanation."""
+    return {
+        "aspect": part.aspect.value,
+        "text": part.sentence,
+        "speaker": part.speaker,
+        "words": part.words,
+        "facts": list(part.facts),
+        "evidence": [line._asdict() for line in part.proof],
+    }
+
+
+def difference_entry(difference: NodeDifference) -> dict[str, Any]:
+    """Return a thing that differs between the nodes, with what each has."""
+    return {
+        "kind": difference.kind,
+        "name": difference.name,
+        "relevant": difference.is_relevant,
+        "values": [
+            {"node": value.node, "value": value.text, "source": place(value.source)} for value in difference.values
+        ],
+    }
+
+
+def story_entry(step: StoryStep) -> dict[str, Any]:
+    """Return one step of what happened, in English."""
+    return {
+        "time": iso(step.time),
+        "node": step.node,
+        "severity": step.severity,
+        "kind": step.kind,
+        "text": step.sentence,
+        "source": place(step.source),
+        "facts": list(step.facts),
+    }
+
+
+def change_entry(change: Change) -> dict[str, Any]:
+    """Return one change, with its sentence in English."""
+    return {
+        "time": iso(utc(change.time_us)),
+        "since": iso(utc(change.since_us)),
+        "node": change.node,
+        "user": change.user,
+        "command": change.command,
+        "kind": change.kind,
+        "effect": change.effect,
+        "subject": change.subject or None,
+        "name": change.name,
+        "before": change.before,
+        "after": change.after,
+        "resources": list(change.resources),
+        "text": change.sentence,
+        "sources": [place(source) for source in change.sources],
+    }
+
+
+def why_entries(answers: ClusterAnswers) -> list[dict[str, Any]]:
+    """Return for each resource and node whether it runs there, and why."""
+    return [
+        {
+            "resource": row.resource,
+            "node": answer.node,
+            "verdict": answer.verdict,
+            "role": answer.role,
+            "stays": answer.stays,
+            "reasons": [reason_entry(reason) for reason in answer.reasons],
+        }
+        for row in answers.resources
+        for answer in row.nodes
+    ]
+
+
+def reason_entry(reason: AnswerReason) -> dict[str, Any]:
+    """Return a reason with what causes it and what changes it."""
+    return {
+        "kind": reason.kind,
+        "text": reason.text,
+        "source": place(reason.source),
+        "causes": [{"text": cause.text, "source": place(cause.source)} for cause in reason.causes],
+        "remedy": list(reason.remedy),
+    }
+
+
+def event_lines(events: EventTable) -> Iterator[str]:
+    """Yield each event as JSON; without a dict, and each distinct text is encoded once, as there may be a million events."""
+    times = (f'"{time.replace(".000000", "")}"' if time else "null" for time in iso_times(events.time_us))
+    texts = events.node, events.kind, events.severity, events.text, events.resource, events.operation, events.file
+    for time, node, kind, severity, text, resource, operation, file, line in zip(
+        times, *(each_once(as_json, column) for column in texts), events.line, strict=True
+    ):
+        yield (
+            f'{{"time": {time}, "node": {node}, "kind": {kind}, "severity": {severity}, "text": {text},'
+            f' "resource": {resource}, "operation": {operation}, "source": {{"file": {file}, "line": {line}}}}}'
+        )
+
+
+def input_entry(entry: InputFile) -> dict[str, Any]:
+    """Return one input file, and why it was skipped if it was."""
+    return {
+        "path": entry.path,
+        "node": entry.node,
+        "format": entry.format,
+        "bytes": entry.bytes,
+        "lines": entry.lines,
+        "first_time": iso(utc(entry.first_time_us)),
+        "last_time": iso(utc(entry.last_time_us)),
+        "events": entry.events,
+        "undecoded": entry.undecoded_count,
+        "gaps": [{"from": iso(utc(begin)), "to": iso(utc(end))} for begin, end in entry.gaps_us],
+        "skipped": entry.skipped,
+    }

@@ -1,0 +1,68 @@
+"""The verdict as a few kB of JSON, for a pager or a chat: "ha-report-verdict/1", described by docs/verdict.schema.json."""
+
+import json
+from typing import Any
+
+from ha_report.incident.results.finding import Finding
+from reports.exports.nagios_and_prometheus import status_of
+from reports.exports.report_json import iso, state_entry
+from reports.findings.labelled_parts import short_title
+from reports.findings.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.markdown.escaping import shortened
+from reports.summary.summary_data import Summary
+
+SCHEMA = "ha-report-verdict/1"
+LONGEST = 1_000  # characters of an explanation, and of a line of proof
+FEW = 3  # steps, unless the first of each kind need more; and other findings
+
+
+def render(summary: Summary) -> str:
+    """Return the document, which is always in English."""
+    summary = summary.in_local_time
+    verdict = summary.verdict
+    advised = verdict.finding or verdict.reminder
+    steps = [step for step in plan_of(advised, summary.node_names) if step.kind != "verify"] if advised else []
+    first = first_steps(steps)
+    shown = sorted([*first, *(step for step in steps if step not in first)][: max(len(first), FEW)], key=steps.index)
+    others = [finding for finding in summary.other_findings if finding.severity == "error"]
+    document = {
+        "schema": SCHEMA,
+        "version": summary.version,
+        "cluster": summary.cluster.name,
+        "status": status_of(summary.state).name.lower(),
+        "summary": "; ".join(part.whole for part in summary.answer),
+        "summary_facts": list(dict.fromkeys(fact for part in summary.answer for fact in part.facts)),
+        "headline": short_title(verdict.sentence),
+        "state": state_entry(summary.state),
+        "cause": _cause(verdict.finding, summary) if verdict.finding else None,
+        "steps": [*map(_step, shown)],
+        "more_steps": len(steps) - len(shown),
+        "other_errors": [short_title(finding.title) for finding in others[:FEW]],
+        "more_errors": len(others[FEW:]),
+    }
+    return json.dumps(document, indent=1)
+
+
+def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
+    proof = summary.proof(finding.evidence).first
+    return {
+        "rule": finding.rule,
+        "symptom": finding.symptom,
+        "severity": finding.severity,
+        "confidence": summary.verdict.confidence,
+        "resource": finding.resource,
+        "node": finding.node,
+        "time": iso(finding.time),
+        "over": finding.claim.over_us is not None,
+        "title": shortened(finding.title, LONGEST),
+        "text": shortened(finding.cause, LONGEST),
+        "evidence": [line._replace(text=shortened(line.text, LONGEST))._asdict() for line in proof],
+    }
+
+
+def _step(step: RemedyStep) -> dict[str, Any]:
+    commands = [
+        {"command": command.guarded, "effect": command.effect, "where": command.machine, "shell": command.shell}
+        for command in step.commands
+    ]
+    return {"number": step.number, "kind": step.kind, "text": step.sentence, "commands": commands}

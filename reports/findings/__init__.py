@@ -1,0 +1,1 @@
+"""How all outputs lay out a finding: its parts, its proof and its steps."""

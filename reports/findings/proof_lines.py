@@ -1,0 +1,129 @@
+"""The order in which outputs show a proof: the deciding line with its deciding words, two more lines, then the rest."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.event_lookups import events_at
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Event, Evidence, Source
+from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.incident.wording.phrases import clean
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.model import Symptom
+from reports.summary.summary_data import FIRST_LINES, Proof, Verdict
+from reports.text.formatting import message_text
+
+SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
+# Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
+_AFTER_HEADER = when_used(r"(?:: +|\[ |\] +)(?=\S)")
+_MOST_HEADERS = 8
+_ATTRIBUTE = when_used(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
+_WORD = when_used(r"[\w./-]*\w")
+_SUBSYSTEM = when_used(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
+_USAGE = when_used(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
+# Messages that say why nodes lost each other, or that they ran apart: they decide wherever they stand in a proof.
+_DECISIVE = when_used(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
+# What keeps resources stopped, as configurations and statuses write it.
+_OBSTACLE = when_used(
+    r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
+    r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
+)
+_NAMING = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
+
+
+def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
+    """Return the proof of each finding and of the verdict, by their lines."""
+    evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
+    events = events_at(incident, {Source(line.file, line.line) for lines in evidence for line in lines})
+    failures = incident.failed_operations
+    reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
+    ids = {finding.symptom for finding in findings} - {None}
+    known = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
+    proofs = {verdict.evidence: _proof(verdict.evidence, _reasons(verdict.evidence, reasons), events)}
+    for finding in reversed(findings):
+        candidates = (
+            *_quotations(finding, known.get(finding.symptom or "")),
+            *_matches(finding.evidence, known.get(finding.symptom or "")),
+            *_reasons(finding.evidence, reasons),
+            *((line, found[0]) for line in finding.evidence if (found := _DECISIVE.search(line.text))),
+            *_settings(finding, events),
+        )
+        proofs[finding.evidence] = _proof(finding.evidence, candidates, events)
+    return proofs
+
+
+def _proof(
+    evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, Event]
+) -> Proof:
+    """Return a proof that begins with the first of the `candidates`, lines with their words; else with its own first line."""
+    if not evidence:
+        return Proof((), (), ())
+    telling = [line for line in evidence if not _USAGE.search(line.text)] or [*evidence]
+    output = [line for line in telling if _kind(line, events) == _kind(evidence[0], events)]
+    deciding, words = next(iter(candidates), ((output or telling)[0], ""))
+    event = events.get(Source(deciding.file, deciding.line))
+    marked = _pieces(words, deciding) or _pieces(
+        _SUBSYSTEM.sub("", message_text(event.text)) if event else "", deciding
+    )
+    by_kind: dict[str, Evidence] = {}
+    for line in (deciding, *telling):
+        by_kind.setdefault(_kind(line, events), line)
+    by_message: dict[str, Evidence] = {}
+    for line in (*by_kind.values(), *evidence):
+        by_message.setdefault(message_text(line.text).rpartition(": ")[2], line)
+    first = tuple(dict.fromkeys((*by_kind.values(), *by_message.values())))[:FIRST_LINES]
+    if len(evidence) <= FIRST_LINES:
+        first = tuple(dict.fromkeys((*first, *evidence)))
+    return Proof(first, tuple(line for line in evidence if line not in first), marked)
+
+
+def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
+    """Return what is the same for lines that say the same: copies in other logs, and the same message on other nodes."""
+    event = events.get(Source(line.file, line.line))
+    if event is None:
+        return "".join(re.findall("[A-Za-z]", line.text.rpartition(": ")[2]))
+    return "agent" if "agent" in event.kind else event.kind
+
+
+def _pieces(words: str, line: Evidence) -> tuple[str, ...]:
+    """Return `words` as a line has them: whole, or in parts, since a quotation joins the lines of an output with "; "."""
+    whole = words.strip().removesuffix("…").strip(" .:")
+    if whole and whole in line.text:
+        return (whole,)
+    pieces = (piece.strip(" .") for piece in re.split(r"; |\\n|\n", whole))
+    return tuple(piece for piece in pieces if len(piece) >= SHORTEST_PIECE and piece in line.text)
+
+
+def _quotations(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
+    """Yield the lines that the finding quotes as a program's words; a symptom that gives the cause knows which decide."""
+    said = [(line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof]
+    yield from _matches([line for line, _ in said], None if finding.claim.faulty else symptom)
+    yield from said
+
+
+def _matches(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
+    """Yield the lines that have the message of a symptom, with the words that it matches."""
+    for line in evidence if symptom else ():
+        text = clean(line.text)
+        starts = [0, *(found.end() for found in _AFTER_HEADER.finditer(text))][:_MOST_HEADERS]
+        matches = (symptom.search(text[start:]) for start in reversed(starts) if symptom)
+        if found := next(filter(None, matches), None):
+            yield line, found[0]
+
+
+def _reasons(evidence: Sequence[Evidence], reasons: Mapping[Source, str]) -> Iterator[tuple[Evidence, str]]:
+    """Yield the lines that have the exit reason of a failure that the proof reports."""
+    for reason in dict.fromkeys(filter(None, (reasons.get(Source(line.file, line.line)) for line in evidence))):
+        yield from ((line, reason) for line in evidence if _pieces(reason, line))
+
+
+def _settings(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
+    """Yield the lines of configurations and statuses with the setting that keeps a resource stopped, or that the title names."""
+    if finding.claim.topic is Topic.HELD_BACK:
+        yield from ((line, found[0]) for line in finding.evidence if (found := _OBSTACLE.search(line.text)))
+    named = set(_WORD.findall(finding.title)) - {finding.resource, finding.node}
+    for line in finding.evidence[:1]:
+        if Source(line.file, line.line) not in events:
+            pairs = _ATTRIBUTE.finditer(line.text)
+            yield from ((line, pair[0]) for pair in pairs if pair[1] not in _NAMING and pair[2] in named)

@@ -1,0 +1,302 @@
+"""The remedy of a finding as numbered steps: a sentence with its commands, each with its machine and its effect."""
+
+import re
+from collections.abc import Collection, Iterable, Sequence
+from itertools import groupby, pairwise
+from typing import NamedTuple, Protocol, cast
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.results.finding import Finding, Topic
+from ha_report.translation import Phrase
+from reports.text.formatting import list_text
+
+EFFECTS = {
+    "reads": Phrase("reads only"),
+    "changes": Phrase("makes changes"),
+    "interrupts": Phrase("interrupts a service"),
+    "destroys": Phrase("can destroy data"),
+    "powers off": Phrase("powers a node off"),
+}
+HEADINGS = {
+    "restore": Phrase("To restore the service"),
+    "fix": Phrase("To fix the cause"),
+    "verify": Phrase("Verify"),
+}
+THEN_RESTORE = Phrase("Then, to restore the service")
+FURTHER = Phrase("Further steps")
+SHELLS = ("crm", "pcs")
+MILD = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
+OVERVIEW = "$ crm_mon -1"
+# What a command of a verification must show, by its beginning, for those that come without a sentence.
+EXPECTED = {
+    "crm_verify ": Phrase("The configuration must be valid, so this must report no errors:"),
+    "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
+    "corosync-cfgtool ": Phrase("All links must be connected:"),
+    "cl_status nodestatus ": Phrase("Each node must be active:"),
+    "crm_simulate ": Phrase("The cluster must plan to run each resource where you expect it:"),
+    "stonith_admin --list-registered": Phrase("Each fence device must be listed:"),
+}
+# Words that commands have in place of a value that the files do not show.
+PLACEHOLDERS = frozenset({
+    "ADDRESS", "CIDR_NETMASK", "CLONE", "COMMAND", "DAEMON", "DBTYPE", "DEVICE", "DEVICES", "DIRECTORY", "DISK", "DOMAIN",
+    "DRBD_RESOURCE", "FILE", "IMAGE", "INTERFACE", "IP", "KEY", "MODE", "NAME", "NETWORK", "NIC", "NODE", "NUMBER", "PATH", "PGDATA",
+    "PID", "PLUG", "POLICY", "PORT", "PREFIX", "PROFILE", "PROGRAM", "REASON", "REGION", "RESOURCE", "SCRIPT", "SID",
+    "SID_INSTANCE_HOST", "SYSTEM_ID", "TYPE", "UNIT", "VALUE",
+})  # fmt: skip
+# A word in capitals that is an argument, the value of one, or its beginning; neither quoted text nor the name of a variable.
+CAPITALS = when_used(
+    r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
+)
+CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
+CLEANS_UP = when_used(r"\b(?:cleanup|refresh|crm_failcount)\b")
+NAME = when_used(r"[\w.-]+")
+CLIENTS = (
+    "curl",
+    "getent",
+    "ipmitool",
+    "openssl",
+    "ping",
+    "ssh-keyscan",
+)  # they ask another machine, such as a fence device
+PLACE = when_used(  # the sentence says itself where
+    r"\bon (?:an?|the|that|this|another) (?:\w+ )?(?:nodes?|machines?|sides?)\b|\bfrom another\b|\bwhich node|^where\b",
+    re.IGNORECASE,
+)
+EACH_NODE = when_used(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
+
+
+class Advised(Protocol):
+    """What a command of the diagnosis knows of itself."""
+
+    node: str | None
+
+    @property
+    def effect(self) -> str:
+        """The worst that it can cause."""
+
+    @property
+    def side_effect(self) -> str | None:
+        """Its label, if it is meant to show something and can do more."""
+
+    @property
+    def tool(self) -> str:
+        """The tool to which the program belongs."""
+
+
+class StepCommand(NamedTuple):
+    """A command to paste."""
+
+    text: str
+    effect: str | None  # a key of EFFECTS, or "side effects"; None: not known
+    machine: str | None  # "on node02"; None: not known
+    shell: str | None  # "crm" or "pcs", if the step has the same command for the other
+    side_effect: str | None = None
+    blanks: tuple[tuple[int, int], ...] = ()  # begin and end of each placeholder in `text`
+
+    @property
+    def marks(self) -> tuple[str, ...]:
+        """What to fill in, where to run it and what it does, as far as that is known."""
+        effect = self.side_effect or EFFECTS.get(self.effect or "")
+        names = list(dict.fromkeys(self.pieces[1::2]))
+        fill_in = Phrase("replace {names} first", names=list_text(names)) if names else None
+        return tuple(mark for mark in (fill_in, self.machine, effect) if mark)
+
+    @property
+    def marks_in_line(self) -> tuple[str, ...]:
+        """The marks for a line of text: machine and effect are one phrase, so that each language joins them its own way."""
+        marks = self.marks
+        if self.machine is None or marks[-1] == self.machine:
+            return marks
+        return (*marks[:-2], Phrase("{machine}, {effect}", machine=self.machine, effect=marks[-1]))
+
+    @property
+    def pieces(self) -> list[str]:
+        """The text in pieces, of which every second one is a placeholder."""
+        cuts = [0, *(place for blank in self.blanks for place in blank), len(self.text)]
+        return [self.text[begin:end] for begin, end in pairwise(cuts)]
+
+    @property
+    def guarded(self) -> str:
+        """The text for outputs from which anything can be copied: with a placeholder, it is a comment of the shell."""
+        return f"# {self.text}" if self.blanks else self.text
+
+
+class RemedyStep(NamedTuple):
+    """A sentence and the commands that belong to it."""
+
+    sentence: str | None
+    commands: tuple[StepCommand, ...]
+    kind: str = "fix"  # a key of HEADINGS
+    number: int = 0
+
+
+def remedy_steps(
+    texts: Iterable[str], nodes: Collection[str], place: str | None = None, resource: str | None = None
+) -> list[RemedyStep]:
+    """Return the steps that the lines of a remedy make.
+
+    `nodes` are the names of the cluster's nodes.  Commands run in `place` unless they or their sentence name another.
+    The name of a node or of the `resource` is never taken for a placeholder.
+    """
+    groups: list[tuple[str, list[str]]] = []
+    for text in texts:
+        if not text.startswith("$ "):
+            groups.append((text, []))
+        elif groups:
+            groups[-1][1].append(text)
+        else:
+            groups.append((Phrase("Run this command:"), [text]))
+    return [RemedyStep(sentence, _commands(sentence, lines, nodes, place, resource)) for sentence, lines in groups]
+
+
+def _verification(finding: Finding) -> list[str]:
+    """Return the lines of one step: the cluster's status and the first other check, with what they must show."""
+    sentences: list[str] = []
+    commands: list[str] = []
+    overview: list[str] = []
+    is_complete = False
+    for before, text in pairwise(("$ ", *finding.verify)):
+        if text.startswith(OVERVIEW) and before.startswith("$ "):
+            overview = [text]
+        elif commands and not text.startswith("$ "):
+            is_complete = True
+        elif not is_complete:
+            (commands if text.startswith("$ ") else sentences).append(text)
+    if commands and not sentences:
+        expected = (EXPECTED[start] for start in EXPECTED if commands[0].startswith(f"$ {start}"))
+        sentences.append(next(expected, Phrase("Check that the fault is gone:")))
+    if overview:
+        sentences.insert(0, _expected_status(finding))
+    return [Phrase.joined(sentences), *overview, *commands] if sentences else []
+
+
+def _expected_status(finding: Finding) -> str:
+    """Return what crm_mon must show after the steps of a remedy; only a clean-up removes failed actions from it."""
+    commands = [text for text in finding.remedy if text.startswith("$ ")]
+    is_cleaned = any(CLEANS_UP.search(command) for command in commands)
+    if finding.resource and finding.severity == "error":
+        if is_cleaned:
+            return Phrase("Check that {resource} is running and no failed action is listed.", resource=finding.resource)
+        return Phrase("Check that {resource} is running.", resource=finding.resource)
+    if is_cleaned:
+        return Phrase("Check that all resources are running and no failed action is listed.")
+    return Phrase("Check that all nodes are online and all resources are running.")
+
+
+def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
+    """Return the steps of a finding's remedy, and the one step of its verification, which repeats commands on their machines."""
+    # A finding on fencing has the node that was to be fenced, or that on which the device failed.
+    place = None if finding.claim.topic == Topic.FENCING else finding.node
+    remedy = remedy_steps(finding.remedy, nodes, place, finding.resource)
+    machines = {command.text: command.machine for step in remedy for command in step.commands}
+    return remedy, [
+        step._replace(
+            commands=tuple(
+                command._replace(machine=command.machine or machines.get(command.text)) for command in step.commands
+            )
+        )
+        for step in remedy_steps(_verification(finding), nodes, place, finding.resource)
+    ]
+
+
+def plan_of(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
+    """Return all steps with their kinds and numbers.
+
+    A workaround comes first.  No other step moves, as it may rely on those before it.
+    """
+    remedy, verification = all_steps(finding, nodes)
+    at_once = [step for step in remedy if _is_among(step, finding.workaround)]
+    steps = [
+        *(step._replace(kind="restore") for step in at_once),
+        *(
+            step._replace(kind="restore" if not at_once and _is_among(step, finding.restore) else "fix")
+            for step in remedy
+            if step not in at_once
+        ),
+        *(step._replace(kind="verify") for step in verification),
+    ]
+    return [step._replace(number=number) for number, step in enumerate(steps, 1)]
+
+
+def _is_among(step: RemedyStep, lines: Collection[str]) -> bool:
+    return step.sentence in lines or any(f"$ {command.text}" in lines for command in step.commands)
+
+
+def sections(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
+    """Return each run of steps of one kind with its heading; once a heading would recur, the rest of the remedy is one run."""
+    found: dict[str, list[RemedyStep]] = {}
+    for kind, (first, *others) in groupby(steps, lambda step: step.kind):
+        heading = THEN_RESTORE if kind == "restore" and first.number > 1 else HEADINGS[kind]
+        is_rest = kind != "verify" and (heading in found or FURTHER in found)
+        found.setdefault(FURTHER if is_rest else heading, []).extend((first, *others))
+    return list(found.items())
+
+
+def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:
+    """Return the first step that restores and the first that fixes, with the steps before them.
+
+    Only a clean-up comes without those, as it does no harm when it is too early: the resource fails again.
+    """
+    shown: list[RemedyStep] = []
+    for place, step in enumerate(steps):
+        if step.kind != "verify" and all(step.kind != other.kind for other in shown):
+            shown = [*shown, step] if _is_clean_up(step, steps[:place]) else [*steps[: place + 1]]
+    return shown
+
+
+def _is_clean_up(step: RemedyStep, before: Iterable[RemedyStep]) -> bool:
+    """Return whether a step only cleans up, and follows none that stops, destroys or powers off anything."""
+    is_mild = all(command.effect in MILD for earlier in before for command in earlier.commands)
+    return is_mild and bool(step.commands) and all(CLEANS_UP.search(command.text) for command in step.commands)
+
+
+def has_alternatives(steps: Iterable[RemedyStep]) -> bool:
+    """Return whether a step has a command for crm and one for pcs."""
+    return any(command.shell for step in steps for command in step.commands)
+
+
+def _commands(
+    sentence: str, lines: Sequence[str], nodes: Collection[str], place: str | None, resource: str | None
+) -> tuple[StepCommand, ...]:
+    advised = [cast("Advised", line) if hasattr(line, "effect") else None for line in lines]
+    tools = [None if command is None else command.tool for command in advised]
+    has_both = set(SHELLS) <= set(tools)
+    return tuple(
+        StepCommand(
+            text=line.removeprefix("$ "),
+            effect=None if command is None else command.effect,
+            machine=None if command is None else _machine(command, sentence, nodes, place),
+            shell=tool if has_both and tool in SHELLS else None,
+            side_effect=None if command is None else command.side_effect,
+            blanks=tuple(
+                found.span(1)
+                for found in CAPITALS.finditer(line.removeprefix("$ "))
+                if found[1] in PLACEHOLDERS and found[1] not in nodes and found[1] != resource
+            ),
+        )
+        for line, command, tool in zip(lines, advised, tools, strict=True)
+    )
+
+
+def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str | None) -> str | None:
+    """Return where to run a command: by itself, its tool, or the nodes that the sentence before it names."""
+    if command.node:
+        return Phrase("on {machine}", machine=command.node)
+    if command.tool in CLUSTER_TOOLS:
+        return Phrase("on any online node")
+    words = [word.rstrip(".") for word in NAME.findall(sentence)]
+    named = [word for word in dict.fromkeys(words) if word in nodes]
+    if named:
+        return Phrase("on {machine}", machine=list_text(named))
+    if EACH_NODE.search(sentence):
+        return Phrase("on each node")
+    program = str(command).removeprefix("$ ").partition(" ")[0]
+    if command.tool == "fence agent" or program == "corosync-quorumtool":
+        return Phrase("on any online node")
+    if PLACE.search(sentence):
+        return None
+    if place:
+        return Phrase("on {machine}", machine=place)
+    if program == "corosync-cfgtool":  # it shows only the links of the node on which it runs
+        return Phrase("on each node")
+    return Phrase("on any online node") if program in CLIENTS else None

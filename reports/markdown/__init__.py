@@ -1,0 +1,1 @@
+"""`report.md`, the report for a ticket."""

@@ -1,0 +1,123 @@
+"""The last parts of `report.md`: the story, failed operations, other findings, the cluster, and what was not read."""
+
+from datetime import date
+
+from ha_report.translation import Phrase
+from reports.content.excerpts import shortened_story
+from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
+from reports.content.report_data import Report, StoryStep
+from reports.findings.labelled_parts import short_title
+from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escaped, table
+from reports.markdown.finding import finding_lines, prose
+from reports.summary.summary_data import FailureGroup
+from reports.summary.unread_files import unread
+from reports.text.formatting import clock_text, common_day, operation_text, result_text
+from reports.text.language import Language
+
+MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")
+LONGEST_FINDINGS = 30_000  # characters: half of the longest text
+LONGEST_STORY = 30  # steps
+MOST_ROWS = 100
+
+
+def other_findings(report: Report, say: Language, printed: set[str]) -> MarkdownSection:
+    """Return the errors below the first, then the titles of the other findings; sentences in `printed` are not repeated."""
+    dormant = set(map(id, report.dormant_bugs))
+    findings = [entry for entry in report.other_findings if id(entry) not in dormant]
+    whole = [entry for entry in findings if entry.severity == "error" or not entry.claim.is_about_future]
+    texts, length = list[str](), 0
+    for finding in (*whole, *(entry for entry in findings if entry not in whole)):
+        if finding.severity == "notice" or finding not in whole:
+            texts.append(f"- {prose(short_title(finding.title), say)}\n")
+        else:
+            texts.append("\n".join(finding_lines(finding, report, say, printed, is_short=True)))
+        length += len(texts[-1])
+        if length > LONGEST_FINDINGS:
+            break
+    title = say("Other findings ({count})", count=f"{len(findings):,}")
+    is_folded = report.verdict.confidence in ("certain", "likely") or report.verdict.is_healthy
+    return MarkdownSection(title, texts, unmade=len(findings) - len(texts), weight=4, is_folded=is_folded)
+
+
+def story(report: Report, say: Language) -> MarkdownSection:
+    """Return what happened, a line for each step."""
+    day, lines = common_day(report.window), list[str]()
+    for part in shortened_story(report.story, LONGEST_STORY):
+        if part.folded:
+            lines.append(f"- … {say.counted(*MORE_STEPS, len(part.steps))}")
+        else:
+            lines += [story_line(step, day, say) for step in part.steps]
+    return MarkdownSection(say("What happened ({zone})", zone=report.zone_name), lines, weight=2, is_folded=True)
+
+
+def story_line(step: StoryStep, day: date | None, say: Language) -> str:
+    """Return one step: time, sentence, and the log line that reports it."""
+    sentence = prose(step.sentence, say)
+    where = f" ({code(f'{step.source.file}:{step.source.line}')})" if step.source else ""
+    return (
+        f"- {say.text(clock_text(step.time, day))} {f'**{sentence}**' if step.severity == 'error' else sentence}{where}"
+    )
+
+
+def failures(report: Report, say: Language) -> MarkdownSection:
+    """Return the table of failed operations."""
+    names = (
+        say("Time ({zone})", zone=report.zone_name),
+        say("Node"),
+        say("Resource"),
+        say("Operation"),
+        say("Result"),
+        say("Exit reason"),
+        say("Times"),
+    )
+    title = say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
+    rows = [failure_row(group, say) for group in report.failure_groups[:MOST_ROWS]]
+    return table(title, names, rows)._replace(unmade=len(report.failure_groups) - len(rows), is_folded=True)
+
+
+def failure_row(group: FailureGroup, say: Language) -> tuple[str, ...]:
+    """Return the cells of one failed operation."""
+    failed = group.first
+    return (
+        say.text(clock_text(failed.time, None)),
+        escaped(failed.node or say("unknown")),
+        escaped(failed.resource),
+        escaped(say.text(operation_text(failed.operation, failed.interval_ms))),
+        escaped(say.text(result_text(failed))),
+        ", ".join(code_in_cell(reason) for reason in group.exit_reasons[:3]),
+        f"{group.count:,}",
+    )
+
+
+def cluster(report: Report, say: Language) -> MarkdownSection:
+    """Return the nodes with what ran on them at the snapshot."""
+    names = (say("Node"), say("State"), say("Runs"), say("Failed there"), say("Fail counts"))
+    return table(say("Cluster"), names, [card_row(card, say) for card in report.cards])._replace(is_folded=True)
+
+
+def versions(report: Report, say: Language) -> str:
+    """Return the name, the stack and the versions of the cluster in a line."""
+    known = report.cluster
+    quorum = None if known.quorum is None else "yes" if known.quorum else "no"
+    facts = {say("name"): known.name, say("stack"): known.stack, "DC": known.dc, say("quorum"): quorum}
+    facts |= {name.replace("_", " "): version for name, version in known.versions.items()}
+    texts = [f"{name} {say(value)}" for name, value in facts.items() if value is not None]
+    return prose(Phrase("{label}: {text}", label=Phrase("Cluster"), text="; ".join(texts)), say) if texts else ""
+
+
+def card_row(card: NodeCard, say: Language) -> tuple[str, ...]:
+    """Return the cells of one node."""
+    return (
+        escaped(card.node.name),
+        escaped(", ".join([card.node.state or say("unknown"), *card.node.roles])),
+        escaped(", ".join(map(resource_with_role, card.resources))),
+        escaped(", ".join(f"{group.first.resource} {group.first.operation}" for group in card.failures)),
+        escaped(", ".join(fail_count_texts(card))),
+    )
+
+
+def not_read(report: Report, folder: str, say: Language) -> MarkdownSection:
+    """Return what could not be read, and the notes on the input."""
+    return MarkdownSection(
+        say("Limits of the input"), [f"- {prose(text, say)}" for text in unread(report, folder)], weight=2
+    )

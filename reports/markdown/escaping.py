@@ -1,0 +1,119 @@
+"""Text as Markdown: what logs and sentences contain stays text on GitHub and GitLab, and becomes no markup.
+
+GitHub makes links, mentions and emoji of plain text, also inside of words: of `ocf:heartbeat:IPaddr2` it makes a picture
+of a heart. Only code spans are safe from that, so words that would change stand in one, as they were typed.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from reports.text.control_characters import one_line, visible
+from reports.text.language import Language
+
+# Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
+_SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
+_LIST_OR_RULE = when_used(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the begin of a line
+_QUOTED = when_used(r"(?<!`)`([^`\n]+)`(?!`)")
+_GAPS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
+# @person, #12, GH-12, :heart:, addresses of pages, and a backtick without a partner
+_CHANGED = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
+
+
+class MarkdownSection(NamedTuple):
+    """A part of `report.md`; of its pieces, as many are printed as there is room for."""
+
+    title: str  # without words from logs, as no Markdown is read in a <summary>
+    pieces: Sequence[str]  # each complete in itself: a row, an item of a list, a finding
+    head: str = ""  # before the pieces
+    unmade: int = 0  # further pieces, for which there can be no room
+    weight: int = 1  # its share of the room
+    is_folded: bool = False
+
+    def within(self, room: int, say: Language) -> str:
+        """Return the section in at most `room` bytes; "" if that is too little for a piece."""
+        used, count = size(self._text(0, say)) + 2, 0
+        for piece in self.pieces:
+            used += size(piece) + 1
+            if used > room:
+                break
+            count += 1
+        return self._text(count, say) if count else ""
+
+    def _text(self, count: int, say: Language) -> str:
+        missing = len(self.pieces) + self.unmade - count
+        lines = [*([self.head] if self.head else []), *self.pieces[:count]]
+        if missing:
+            lines += ["", say.counted("{count} more is in report.json.", "{count} more are in report.json.", missing)]
+        body = "\n".join(lines).strip("\n")
+        if self.is_folded:
+            return f"<details>\n<summary>{self.title}</summary>\n\n{body}\n\n</details>\n\n"
+        return f"**{self.title}**\n\n{body}\n\n"
+
+
+def size(text: str) -> int:
+    """Return the bytes of a text."""
+    return len(text.encode(errors="replace"))
+
+
+def table(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> MarkdownSection:
+    """Return a section that is a table."""
+    return MarkdownSection(title, [row(cells) for cells in rows], "\n".join(header(names)))
+
+
+@lru_cache(maxsize=1024)  # findings of one rule share most of their sentences
+def escaped(text: str) -> str:
+    """Return a text of which Markdown shows every character; its `quoted` parts are code."""
+    shown = ""
+    for number, part in enumerate(_QUOTED.split(one_line(visible(text)))):
+        for piece in [code(part)] if number % 2 else _plain(part):
+            # Two code spans without a space between them would be one.
+            shown += f" {piece}" if piece.startswith("`") and shown.endswith("`") else piece
+    return _LIST_OR_RULE.sub(r"\1\\\2", shown, count=1) if _LIST_OR_RULE.match(shown) else shown
+
+
+def _plain(text: str) -> Iterator[str]:
+    """Yield the words of a text and what is between them."""
+    for word in _GAPS.split(text):
+        if word:
+            yield code(word) if _CHANGED.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
+
+
+def code(text: str) -> str:
+    """Return a code span that shows the text as it is."""
+    shown = one_line(text)
+    ticks = "`" * (_longest_run(shown) + 1)
+    pad = " " if shown.startswith("`") or shown.endswith("`") else ""
+    return f"{ticks}{pad}{shown}{pad}{ticks}" if shown else ""
+
+
+def code_in_cell(text: str) -> str:
+    r"""Return a text as code, for a cell of a table; no code span in a cell can hold "\|"."""
+    return escaped(text) if "\\|" in text else code(text)
+
+
+def fenced(lines: Sequence[str], language: str = "text") -> Iterator[str]:
+    """Yield lines in a code fence that they cannot end."""
+    fence = "`" * max(3, _longest_run("".join(lines)) + 1)
+    yield from (f"{fence}{language}", *lines, fence, "")
+
+
+def row(cells: Iterable[str]) -> str:
+    """Return a row of a table; a "|" inside of a cell would end it, even in a code span."""
+    return f"| {' | '.join(cell.replace('|', chr(92) + '|') for cell in cells)} |"
+
+
+def header(names: Sequence[str]) -> tuple[str, str]:
+    """Return the head of a table."""
+    return row(names), f"|{' --- |' * len(names)}"
+
+
+def shortened(text: str, most: int) -> str:
+    """Return a text of at most `most` characters, which ends with "…" if it was longer."""
+    return text if len(text) <= most else f"{text[: most - 1]}…"
+
+
+def _longest_run(text: str) -> int:
+    return max((len(run) for run in re.findall("`+", text)), default=0)

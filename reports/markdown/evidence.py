@@ -1,0 +1,203 @@
+"""The evidence in `report.md`: what a reader without the bundle needs to check the cause, or to find it."""
+
+from collections.abc import Collection, Iterator
+from itertools import groupby
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.model.core import Evidence, base_name
+from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.incident.tolerances import LOG_REACHES_FAILURE
+from ha_report.times import SECOND, local, microseconds
+from ha_report.translation import Phrase
+from reports.content.differences_table import differences_table
+from reports.content.report_data import ConfigurationRow, Report
+from reports.markdown.escaping import MarkdownSection, code, escaped, fenced, shortened, table
+from reports.markdown.finding import proof, prose
+from reports.text.control_characters import one_line
+from reports.text.formatting import clock_text, common_day, list_text
+from reports.text.language import Language
+
+MOST_PASSAGES = 3  # lines that are quoted with their neighbours
+LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
+MOST_CHANGES = 10
+MOST_AGENTS = 10
+_ROUTINE = when_used(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
+_HOLDERS = ("group", "clone", "master", "bundle")
+_FACTS_OF_SET_UP = ("cluster-infrastructure", "cluster-name", "dc-version", "last-lrm-refresh")  # no settings
+
+
+def evidence(report: Report, say: Language) -> MarkdownSection:
+    """Return the proof; the deciding line and what programs said have the lines around them."""
+    verdict = report.verdict
+    lines = report.proof(verdict.evidence)
+    parts = verdict.finding.parts if verdict.finding else ()
+    said = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
+    looked_up = [line for part in parts for line in part.proof]
+    central = list(dict.fromkeys((*lines.first[:1], *said)))[:MOST_PASSAGES]
+    ordered = dict.fromkeys((*central, *lines.first, *looked_up, *lines.rest))
+    places = {line[:2] for line in ordered}
+    printed: set[tuple[str, int]] = set()
+    pieces = []
+    for line in ordered:
+        if line[:2] not in printed:
+            passage = [each for each in _around(report, line) if each[:2] not in printed] if line in central else []
+            printed.update(each[:2] for each in passage)
+            pieces.append("\n".join(_passage(line, passage, places) if passage[1:] else proof([line], LONGEST_LINE)))
+    return MarkdownSection(say("Proof") if verdict.finding else say("Log lines about it"), pieces, weight=4)
+
+
+def kernel(report: Report, say: Language) -> MarkdownSection:
+    """Return what the kernel logged just before the failure, unless the proof has it; the latest line first."""
+    lines = [line for line in reversed(report.kernel_lines) if line not in report.verdict.evidence]
+    pieces = ["\n".join(proof([line], LONGEST_NEIGHBOUR)) for line in lines]
+    return MarkdownSection(say("The kernel just before"), pieces, weight=2)
+
+
+def agents(report: Report) -> str | None:
+    """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
+    known = {base_name(row.id): row.agent for row in report.resources if row.agent}
+    known |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
+    known |= {
+        base_name(group.first.resource): group.first.agent for group in report.failure_groups if group.first.agent
+    }
+    failed = [
+        *(finding.resource for finding in report.findings if finding.severity == "error"),
+        *(fact.detail for fact, _ in report.facts if fact.kind is FactKind.DEVICE_TRIED and fact.how == "failed"),
+        *(group.first.resource for group in report.failure_groups),
+    ]
+    names = dict.fromkeys(base_name(name) for name in failed if name)
+    pairs = [f"{name} ({known[name]})" for name in names if name in known]
+    return (
+        Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MOST_AGENTS))
+        if pairs
+        else None
+    )
+
+
+def _around(report: Report, line: Evidence) -> list[Evidence]:
+    """Return a line with its neighbours in its file, without Pacemaker's bookkeeping at both ends."""
+    context = report.contexts.get(line)
+    lines = [entry.line for entry in context.lines if entry.line.file == line.file] if context else []
+    telling = [place for place, each in enumerate(lines) if each.line == line.line or not _ROUTINE.search(each.text)]
+    return lines[telling[0] : telling[-1] + 1] if telling else []
+
+
+def _passage(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str, int]]) -> Iterator[str]:
+    """Yield a line among its neighbours; those of the proof have a mark."""
+    texts = (
+        f"  > {shortened(each.text, LONGEST_LINE)}"
+        if each[:2] in quoted
+        else f"    {shortened(each.text, LONGEST_NEIGHBOUR)}"
+        for each in lines
+    )
+    return fenced([f"{one_line(line.file)}:{line.line}", *(text[:4] + one_line(text[4:]) for text in texts)])
+
+
+def differences(report: Report, say: Language) -> MarkdownSection:
+    """Return the table of what differs between the nodes; what a finding rests on is bold."""
+    nodes, found = differences_table(report.differences)
+    rows = [
+        (
+            f"**{prose(entry.name, say)}**" if entry.is_relevant else prose(entry.name, say),
+            prose(entry.label, say),
+            *(prose(value.text, say) if value else say("not known") for value in entry.values),
+        )
+        for entry in found
+    ]
+    title = say("What differs between the nodes ({count})", count=f"{len(rows):,}")
+    return table(title, (say("Name"), say("Kind"), *map(escaped, nodes)), rows)
+
+
+def changes(report: Report, say: Language) -> MarkdownSection:
+    """Return the latest changes first; those after the failure only follow those before it."""
+    finding, day = report.verdict.finding, common_day(report.window)
+    limit_us = microseconds(finding.time) + SECOND if finding and finding.time else None
+    found = sorted(report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0)))
+    lines = []
+    for change in found[:MOST_CHANGES]:
+        when = say.text(clock_text(local(change.time_us, report.zone), day))
+        where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
+        lines.append(f"- {when} {prose(change.sentence, say)}{where}")
+    return MarkdownSection(say("Changes ({zone})", zone=report.zone_name), lines, unmade=len(found) - len(lines))
+
+
+def configuration(report: Report, say: Language) -> MarkdownSection:
+    """Return the settings of the resources in trouble, their groups and constraints, the cluster's, then their peers'."""
+    finding = report.verdict.finding
+    names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name} if finding else set()
+    names |= set() if finding else {group.first.resource for group in report.failure_groups[:1]}
+    if finding is None and not names:
+        return MarkdownSection("", ())
+    own, peers = set(names), set[str]()
+    for _ in _HOLDERS[:2]:  # a group may be in a clone
+        for setting in report.settings:
+            if setting.kind in _HOLDERS and setting.subject and not names.isdisjoint(setting.value.split(", ")):
+                names.add(setting.subject)
+                peers.update(setting.value.split(", "))
+
+    def place(setting: ConfigurationRow) -> int | None:
+        subjects = set(setting.subject.split(", ")) if setting.subject else set()
+        if not subjects:
+            return None if setting.name in _FACTS_OF_SET_UP else 2
+        is_of_peer = subjects <= peers and setting.kind in ("primitive", "parameter")
+        return 0 if subjects <= own else 1 if subjects & names else 3 if is_of_peer else None
+
+    chosen = sorted((each for each in report.settings if place(each) is not None), key=lambda each: place(each) or 0)
+    lines = [
+        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting(each), LONGEST_NEIGHBOUR)) for each in run)}"
+        for subject, run in groupby(chosen, lambda setting: setting.subject)
+    ]
+    return MarkdownSection(say("Configuration"), lines, weight=2)
+
+
+def _setting(setting: ConfigurationRow) -> str:
+    if setting.kind in ("primitive", "template", *_HOLDERS):
+        return f"{setting.kind} {setting.value}"
+    if setting.kind == "operation":
+        return f"op {setting.name}" + (f": {setting.value}" if setting.value else "")
+    is_pair = setting.kind in ("parameter", "meta", "property") or setting.kind.endswith("default")
+    return f"{setting.name}={setting.value}" if is_pair else setting.value
+
+
+def deciding_files(report: Report) -> str | None:
+    """Return which files would decide the cause of an error; None unless the cause is open."""
+    verdict, finding = report.verdict, report.verdict.finding
+    if finding is None or verdict.severity != "error":
+        return None
+    is_open = any(part.aspect is Aspect.OPEN for part in finding.parts) and verdict.confidence != "certain"
+    if verdict.confidence not in (None, "possible") and not is_open:
+        return None
+    node = finding.node or Phrase("each node")
+    if finding.claim.topic is Topic.LOST_NODE and finding.node:
+        return Phrase(
+            "To determine the cause, attach the end of the journal of {node} from before the loss (`journalctl -b -1 -e`),"
+            " and the event log of its BMC or hypervisor.",
+            node=node,
+        )
+    if not _has_log(report, finding):
+        return Phrase(
+            "To determine the cause, attach pacemaker.log and the system log of {node} from that time."
+            " `ha-report collect` gathers them.",
+            node=node,
+        )
+    if finding.resource is None:
+        return Phrase("To determine the cause, attach the journal of {node} with the kernel's messages.", node=node)
+    if not report.settings:
+        return Phrase("To determine the cause, attach the cluster's configuration (`cibadmin --query`).")
+    return Phrase(
+        "To determine the cause, attach the log and the configuration files of the program behind {resource}, from {node}.",
+        resource=finding.resource,
+        node=node,
+    )
+
+
+def _has_log(report: Report, finding: Finding) -> bool:
+    """Return whether a log of a finding's node covers its time."""
+    time_us = microseconds(finding.time) if finding.time else None
+    return any(
+        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + LOG_REACHES_FAILURE
+        for entry in report.inputs
+        if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
+        if finding.node is None or entry.node in (finding.node, None)
+    )

@@ -1,0 +1,131 @@
+"""A finding in Markdown: cause, remedy, proof and references."""
+
+from collections.abc import Collection, Iterable, Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Finding
+from reports.content.report_data import Report
+from reports.findings.labelled_parts import further_reading, labelled_parts, short_title
+from reports.findings.remedy_steps import MILD, RemedyStep, StepCommand, plan_of, sections
+from reports.markdown.escaping import escaped, fenced, shortened
+from reports.summary.summary_data import Verdict
+from reports.text.control_characters import one_line
+from reports.text.language import Language
+
+LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
+_BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
+_LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
+
+
+def finding_lines(
+    finding: Finding, report: Report, say: Language, printed: set[str] | None = None, *, is_short: bool = False
+) -> Iterator[str]:
+    """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it.
+
+    A short one has only the first lines of its proof.
+    """
+    printed = set() if printed is None else printed
+    yield from (f"## {prose(short_title(finding.title), say)}", "")
+    yield from (certainty(finding, say), "")
+    for part in parts(finding, say, printed):
+        yield from part
+    lines = report.proof(finding.evidence)
+    yield from proof(lines.first if is_short else (*lines.first, *lines.rest))
+    for step in remedy(finding, report.node_names, say, printed):
+        yield from step
+    yield from references(finding, say)
+
+
+def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
+    """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
+    for labelled in labelled_parts(subject):
+        label = f"**{prose(labelled.label, say)}:**"
+        if labelled.aspect is Aspect.SAID:
+            quotations = [prose(part.words or part.sentence, say) for part in labelled.parts]
+            new = [line for words in quotations if words not in printed for line in (f"> {words}", "")]
+            printed.update(quotations)
+            yield [label, "", *new] if new else []
+        elif text := new_sentences(prose(labelled.text, say), printed):
+            yield [text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}", ""]
+
+
+def prose(text: str, say: Language) -> str:
+    """Return a text in its language, as Markdown."""
+    return escaped(shortened(say.text(text), LONGEST))
+
+
+def new_sentences(text: str, printed: set[str]) -> str:
+    """Return the sentences of a text that are not in `printed`, to which they are added."""
+    sentences = _BETWEEN_SENTENCES.split(text)
+    new = [sentence for sentence in sentences if sentence not in printed]
+    printed.update(sentences)
+    return ("" if "。" in text else " ").join(new)
+
+
+def certainty(finding: Finding, say: Language) -> str:
+    """Return how grave and how certain a finding is, and the rule that found it."""
+    confidence = "cause not known" if finding.claim.lacks_cause else finding.confidence
+    words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
+    return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
+
+
+def proof(evidence: Iterable[Evidence], longest: int = LONGEST) -> Iterator[str]:
+    """Yield log lines in a fence, each below its file and line number."""
+    lines = [
+        text
+        for line in evidence
+        for text in (f"{one_line(line.file)}:{line.line}", f"    {one_line(shortened(line.text, longest))}")
+    ]
+    if lines:
+        yield from fenced(lines)
+
+
+def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
+    """Yield the lines of each step of the remedy, then of the verification; steps are numbered through."""
+    number = 0
+    for title, steps in sections(plan_of(finding, nodes)):
+        heading = [f"**{say.text(title)}**", ""]
+        for step in steps:
+            lines = step_lines(step, number + 1, say, printed)
+            if lines:
+                number += 1
+                yield [*heading, *lines]
+                heading = []
+
+
+def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) -> list[str]:
+    """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
+    text = prose(step.sentence or "", say)
+    has_risk = any(command.effect not in MILD for command in step.commands)
+    sentence = text if has_risk else new_sentences(text, printed)
+    commands = [line for command in step.commands for line in command_lines(command, say)]
+    all_commands = "\n".join(commands)
+    if not sentence and (not commands or all_commands in printed):
+        return []
+    printed |= {*_BETWEEN_SENTENCES.split(text), all_commands}
+    if sentence:
+        return [f"**{number}.** {sentence}", "", *commands]
+    return (
+        [f"**{number}.** {commands[0]}", *commands[1:]] if step.commands[0].marks else [f"**{number}.**", "", *commands]
+    )
+
+
+def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
+    """Yield a command below its machine and its effect."""
+    marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks_in_line)]
+    if marks:
+        yield f"{escaped(', '.join(marks))}:"
+    yield from fenced([one_line(command.guarded)], "sh")
+
+
+def references(finding: Finding, say: Language) -> Iterator[str]:
+    """Yield the references for further reading."""
+    if further := further_reading(finding):
+        yield from (say("See {references}.", references=", ".join(map(reference, further))), "")
+
+
+def reference(text: str) -> str:
+    """Return a reference; the address of a page at its end, which is from a rule, becomes a link."""
+    found = _LINK.search(text)
+    return f"{escaped(text[: found.start()])}{' ' * bool(found.start())}{found[0]}" if found else escaped(text)

@@ -1,0 +1,215 @@
+"""The affected rows of the timeline as a Mermaid chart, which GitHub and GitLab draw in a ticket.
+
+The syntax is that of Mermaid's "gantt" (its grammar is gantt.jison): a section for each node or resource, and in it a line
+for each state and failure.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime, timedelta
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from reports.content.report_data import Bar, Lane, Mark, Report
+from reports.markdown.escaping import shortened
+from reports.text.control_characters import one_line
+from reports.text.language import Language
+from reports.timeline.layout import STEPS_S, duration_text
+
+Window = tuple[datetime, datetime]
+
+MOST_ROWS, MOST_IN_SECTION = 32, 8
+LONGEST_NAME = 40  # characters of a name in the chart
+SHORTEST_PART = 60  # a calm state that takes less than this part of the time is left out
+MOST_TICKS = 8
+LETTER, MARGIN, LEAST_PADDING, MOST_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
+# Texts of states; "{node}" is the node that runs a resource.
+STATES = {
+    "online": "online",
+    "starting": "starting",
+    "standby": "standby",
+    "maintenance": "maintenance",
+    "shutdown": "shut down",
+    "booted": "booted, outside the cluster",
+    "offline": "offline",
+    "lost": "lost",
+    "unclean": "unclean",
+    "fenced": "fenced",
+    "cut-off": "cut off",
+    "started": "on {node}",
+    "promoted": "promoted on {node}",
+    "unpromoted": "unpromoted on {node}",
+    "part": "partly running on {node}",
+    "apart": "on several nodes",
+    "clone": "on several nodes",
+    "promoted-twice": "promoted on several nodes",
+    "down": "runs nowhere",
+    "possibly": "possibly running on {node}",
+    "unsure": "not known to be running",
+    "disabled": "stopped on purpose",
+    "removed": "removed from the configuration",
+    "twice": "runs on two nodes at once",
+    "parted": "the cluster is split: {node}",
+}
+TROUBLE = frozenset({"lost", "unclean", "fenced", "cut-off", "down", "twice", "promoted-twice", "parted"})
+DOUBTFUL = frozenset({"possibly", "unsure"})
+EVENTS = {
+    "failed": "failed {operation} of {resource} on {node}",
+    "not-fenced": "fencing failed",
+    "fenced": "fenced",
+    "lost": "lost",
+    "quorum-lost": "quorum lost",
+}
+# In Mermaid these end a text or begin a comment or an entity; their wide forms are letters like others.
+NEUTRAL = str.maketrans(
+    {":": "∶", ";": "；", "#": "＃", "%": "％", "<": "＜", ">": "＞", "{": "｛", "}": "｝", "`": "ˋ"}
+)
+# A text must not begin with one of these words.
+KEYWORD = when_used(
+    r"(?:acc(?:title|descr)|axisformat|call|click|dateformat|excludes|gantt|href|includes|inclusiveenddates|section"
+    r"|tickinterval|title|todaymarker|topaxis|weekday|weekend|\d{4}-)",
+    re.IGNORECASE,
+)
+DAY = 86_400
+UNITS = (("month", 28 * DAY), ("week", 7 * DAY), ("day", DAY), ("hour", 3_600), ("minute", 60), ("second", 1))
+
+
+class GanttRow(NamedTuple):
+    """A line of the chart."""
+
+    text: str
+    tags: str  # "crit" is red, "active" lasts until the end, "done" ended before; "milestone" is one moment
+    begin: datetime
+    end: datetime
+
+    @property
+    def is_trouble(self) -> bool:
+        """Whether it shows something that went wrong."""
+        return "crit" in self.tags
+
+
+def gantt(report: Report, say: Language) -> list[str]:
+    """Return the chart around the incident, in the zone of the report's times; nothing if no row was affected."""
+    if report.timeline is None:
+        return []
+    window = report.timeline.focus or (report.timeline.begin, report.timeline.end)
+    shown = list(affected(report.timeline.lanes, window, say))
+    if not shown:
+        return []
+    names = [section_name(lane, say) for lane, _ in shown]
+    lines = [*settings(window, names, say("Timeline ({zone})", zone=report.zone_name))]
+    for name, (_, rows) in zip(names, shown, strict=True):
+        lines += [f"    section {name}", *map(line_of, rows)]
+    return lines
+
+
+def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[tuple[Lane, list[GanttRow]]]:
+    """Yield the lanes that something went wrong in, each with its rows, as many as a chart can show."""
+    room = MOST_ROWS
+    for lane in lanes:
+        rows = rows_of(lane, window, say)
+        if any(row.is_trouble for row in rows) and len(rows) <= room:
+            room -= len(rows)
+            yield lane, rows
+
+
+def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
+    """Yield the lines before the first section; a chart has 75 pixels for names unless it asks for more."""
+    padding = min(max(LETTER * max(map(len, names)) + MARGIN, LEAST_PADDING), MOST_PADDING)
+    yield f'%%{{init: {{"gantt": {{"leftPadding": {padding}}}}}}}%%'
+    yield "gantt"
+    yield f"    title {neutral(title)}"
+    yield "    dateFormat YYYY-MM-DD HH:mm:ss.SSS"
+    yield f"    axisFormat {'%H:%M:%S' if window[0].date() == window[1].date() else '%m-%d %H:%M'}"
+    yield f"    tickInterval {tick_interval(window[1] - window[0])}"
+    yield "    todayMarker off"
+
+
+def tick_interval(span: timedelta) -> str:
+    """Return the distance between ticks, "5second", of which at most MOST_TICKS fit into a chart."""
+    step = next((step for step in STEPS_S if span.total_seconds() / step < MOST_TICKS), STEPS_S[-1])
+    unit, size = next(((unit, size) for unit, size in UNITS if step >= size), ("second", step))
+    return f"{round(step / size)}{unit}"
+
+
+def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
+    """Return the states and failures of a lane within the window, in order of time."""
+    shortest = (window[1] - window[0]) / SHORTEST_PART
+    bars = [row for bar in lane.bars if bar.state in STATES for row in bar_rows(bar, window, say)]
+    bars = joined(row for row in bars if row.is_trouble or row.end - row.begin >= shortest)
+    troubles = {row.begin for row in bars if row.is_trouble}
+    marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
+    rows = sorted([*(with_length(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
+    gravest = sorted(rows, key=lambda row: not row.is_trouble)[:MOST_IN_SECTION]
+    return [row for row in rows if row in gravest]
+
+
+def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
+    """Yield the part of a bar within the window."""
+    begin, end = max(bar.begin, window[0]), min(bar.end, window[1])
+    if begin < end:
+        text = say(STATES[bar.state], node=name_of(bar.node or ""))
+        yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end)
+
+
+def tags_of(state: str, *, lasts: bool) -> str:
+    """Return how a state looks: trouble is red, what is doubtful has a red frame, the rest is grey once it is over."""
+    if state in TROUBLE:
+        return "crit"
+    return "active, crit" if state in DOUBTFUL else "active" if lasts else "done"
+
+
+def joined(rows: Iterable[GanttRow]) -> list[GanttRow]:
+    """Return the rows, of neighbours with the same text a single one."""
+    found: list[GanttRow] = []
+    for row in rows:
+        if found and found[-1].text == row.text and found[-1].end == row.begin:
+            found[-1] = row._replace(begin=found[-1].begin)
+        else:
+            found.append(row)
+    return found
+
+
+def with_length(row: GanttRow, window: Window, say: Language) -> GanttRow:
+    """Return a row; trouble that began and ended within the window with its length."""
+    if not row.is_trouble or row.begin == window[0] or row.end == window[1]:
+        return row
+    length = duration_text(row.begin, row.end)
+    return row._replace(text=say("{state} for {duration}", state=row.text, duration=length))
+
+
+def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[GanttRow]:
+    """Yield the failures within the window; the same failure again and again is a single row."""
+    inside = [mark for mark in marks if mark.kind in EVENTS and window[0] <= mark.time <= window[1]]
+    for (kind, words), group in groupby(inside, key=lambda mark: (mark.kind, mark.words)):
+        same = list(group)
+        text = say(EVENTS[kind], **{name: name_of(word) for name, word in words})
+        times = sum(mark.times for mark in same)
+        if times > 1:
+            text = say("{what}, {count} times", what=text, count=f"{times:,}")
+        yield GanttRow(text, "milestone, crit", same[0].time, same[0].time)
+
+
+def section_name(lane: Lane, say: Language) -> str:
+    """Return the name of a row's section."""
+    return neutral(say("partition") if lane.kind == "partitions" else name_of(lane.name)) or "?"
+
+
+def line_of(row: GanttRow) -> str:
+    """Return a row as Mermaid reads it: text, tags, begin, end."""
+    begin, end = (
+        time.strftime("%Y-%m-%d %H:%M:%S.") + f"{time.microsecond // 1000:03}" for time in (row.begin, row.end)
+    )
+    text = neutral(row.text)
+    return f"    {'– ' if KEYWORD.match(text) else ''}{text} :{row.tags}, {begin}, {end}"
+
+
+def name_of(text: str) -> str:
+    """Return a name that fits into the chart."""
+    return shortened(one_line(text), LONGEST_NAME)
+
+
+def neutral(text: str) -> str:
+    """Return a text without the characters that have a meaning in Mermaid."""
+    return re.sub(r"\s+", " ", one_line(text).translate(NEUTRAL))

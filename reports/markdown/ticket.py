@@ -1,0 +1,111 @@
+"""`report.md`, which "Copy for ticket" gives, too: Markdown that GitHub and GitLab take whole.
+
+It is meant to end a ticket: the answer, the cause, the steps and the evidence are visible; the story is folded.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from reports.content.report_data import Report
+from reports.findings.labelled_parts import short_title
+from reports.markdown import details, evidence
+from reports.markdown.escaping import MarkdownSection, fenced, size
+from reports.markdown.finding import certainty, finding_lines, parts, prose, references, remedy
+from reports.markdown.mermaid_gantt import gantt
+from reports.text.formatting import common_folder, window_text
+from reports.text.language import Language, language_of
+
+__all__ = ("finding_lines", "render")
+
+LONGEST = 60_000  # bytes; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
+LONGEST_TOP = 40_000  # characters of the answer, the explanation and the steps
+FOR_ONE_CAUSE, FOR_EACH_OTHER = 12_000, 4_000  # bytes
+LEAST_EVIDENCE = 4_000  # bytes that are left for the sections, however long the top is
+
+
+def render(report: Report, language: str = "en") -> str:
+    """Return the text of report.md."""
+    report, say = report.in_local_time, language_of(language)
+    folder = common_folder([entry.path for entry in report.inputs])
+    made = say(
+        "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
+    )
+    footer = "\n\n".join(filter(None, (details.versions(report, say), made))) + "\n"
+    printed = set[str]()  # sentences and commands, to print each once
+    top = fitting([*headline(report, say), *explanation(report, say, printed)], say)
+    others = sum(finding.severity == "error" for finding in report.other_findings)
+    room = max(min(FOR_ONE_CAUSE + others * FOR_EACH_OTHER, LONGEST) - size(top + footer), LEAST_EVIDENCE)
+    chart, changes, story = gantt(report, say), evidence.changes(report, say), details.story(report, say)
+    sections = [
+        evidence.evidence(report, say),
+        evidence.kernel(report, say),
+        evidence.differences(report, say),
+        changes,
+        evidence.configuration(report, say),
+        details.other_findings(report, say, printed),
+        story._replace(pieces=[line for line in story.pieces if line not in changes.pieces]),
+        MarkdownSection(
+            say("Timeline ({zone})", zone=report.zone_name),
+            ["\n".join(fenced(chart, "mermaid"))] if chart else [],
+            is_folded=True,
+        ),
+        details.failures(report, say),
+        details.cluster(report, say),
+        details.not_read(report, folder, say),
+    ]
+    sections = [
+        section._replace(pieces=[without_folder(piece, folder) for piece in section.pieces]) for section in sections
+    ]
+    return "".join((without_folder(top, folder), *shared(sections, room, say), footer))
+
+
+def shared(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
+    """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
+    needs = [size(section.within(room, say)) / section.weight for section in sections]
+    weights, texts = sum(section.weight for section in sections), [""] * len(sections)
+    for number in sorted(range(len(sections)), key=needs.__getitem__):
+        texts[number] = sections[number].within(room * sections[number].weight // weights, say)
+        room, weights = room - size(texts[number]), weights - sections[number].weight
+    return texts
+
+
+def without_folder(text: str, folder: str) -> str:
+    """Return a text with the paths of files, which begin a line or a code span, without the folder of all files."""
+    return re.sub(f"^{re.escape(folder)}|(?<=`){re.escape(folder)}", "", text, flags=re.MULTILINE) if folder else text
+
+
+def fitting(pieces: Iterable[list[str]], say: Language) -> str:
+    """Return pieces as text, as many as fit; each is a list of lines that belong together."""
+    texts = ["\n".join(lines) + "\n" for lines in pieces if lines]
+    size = 0
+    for number, text in enumerate(texts):
+        size += len(text)
+        if size > LONGEST_TOP:
+            more = say.counted(
+                "{count} more is in report.json.", "{count} more are in report.json.", len(texts) - number
+            )
+            return "".join([*texts[:number], f"{more}\n\n"])
+    return "".join(texts)
+
+
+def headline(report: Report, say: Language) -> Iterator[list[str]]:
+    """Yield what is down now, in one line, and the headline."""
+    texts = [(part.label, prose(part.whole, say)) for part in report.answer]
+    answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
+    sentence = [f"# {prose(short_title(report.verdict.sentence), say)}", ""]
+    yield from (answer, sentence)
+
+
+def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
+    """Yield the cause, which files would decide an open one, and the steps."""
+    found = report.verdict
+    if found.finding:
+        yield [certainty(found.finding, say), ""]
+    if agents := evidence.agents(report):
+        yield [prose(agents, say), ""]
+    yield from parts(found, say, printed)
+    if deciding := evidence.deciding_files(report):
+        yield [prose(deciding, say), ""]
+    if advised := found.finding or found.reminder:
+        yield from remedy(advised, report.node_names, say, printed)
+        yield [*references(advised, say)]

@@ -1,0 +1,150 @@
+"""What a postmortem is about: the facts of the incident that the headline explains, and of no other."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from ha_report.incident.cluster_config.lookups import primitives_in, serves
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.all_facts import during, fact_with_id, facts_of, of_resource
+from ha_report.incident.facts.effects import OUTAGES, with_effects
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMBERSHIP
+from ha_report.times import microseconds
+from reports.content.report_data import Report
+
+_TROUBLES = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.RAN_TWICE, *OUTAGES)
+
+
+@dataclass(eq=False, repr=False)
+class Subject:
+    """The incident of the headline."""
+
+    incident: Incident
+    report: Report
+
+    @property
+    def finding(self) -> Finding | None:
+        """The finding of the headline."""
+        return self.report.verdict.finding
+
+    @cached_property
+    def origin(self) -> Finding | None:
+        """The other finding that the headline gives as its cause."""
+        place = self.finding.claim.caused_by if self.finding else None
+        return None if place is None else self.report.findings[place]
+
+    def parts(self, aspect: Aspect) -> list[Part]:
+        """Return the parts of the explanation that have an aspect."""
+        finding = self.origin or self.finding
+        return [part for part in (finding.parts if finding else ()) if part.aspect is aspect]
+
+    @cached_property
+    def facts(self) -> list[Fact]:
+        """What the headline explains and what is still down, with what led to that and followed from it."""
+        explained = _last_episode(with_effects(self.incident, self._explained()))
+        outages = (fact for fact in explained if fact.kind in OUTAGES and fact.lasts)
+        since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
+        known = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
+        causes = [fact_with_id(self.incident, fact.follows) for fact in known if fact.follows]
+        causes += [
+            failure
+            for fact in known
+            if fact.kind is FactKind.DOWN and fact.lasts
+            for failure in self._failures_in(fact)
+        ]
+        facts = with_effects(self.incident, [*known, *causes])
+        own = [fact for fact in facts if fact.kind is FactKind.FAILED or serves(self.incident, fact.resource or "")]
+        return _without_earlier_moves([fact for fact in own if not self._is_intended(fact)])
+
+    def _is_intended(self, fact: Fact) -> bool:
+        stopped = self.report.state.stopped_as_configured
+        return (
+            fact.kind is FactKind.DOWN
+            and fact.lasts
+            and any(fact.resource in primitives_in(self.incident, name) for name in stopped)
+        )
+
+    @cached_property
+    def causing_changes(self) -> list[Fact]:
+        """The changes that the explanation gives as the trigger or as a part of the cause."""
+        finding = self.origin or self.finding
+        if finding is None:
+            return []
+        parts = [part for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE]
+        proof = [line for part in parts for line in part.proof]
+        lines = {
+            (line.file, line.line) for line in (proof if proof or self.parts(Aspect.CHANGED) else finding.evidence)
+        }
+        return [fact for fact in facts_of(self.incident, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
+
+    def _failures_in(self, outage: Fact) -> Iterator[Fact]:
+        failures = of_resource(self.incident, outage.resource or "", FactKind.FAILED)
+        return (failure for failure in failures if order_of(failure) >= order_of(outage))
+
+    def _explained(self) -> Iterator[Fact]:
+        """Yield the facts that the findings name; for one that names none, the troubles at its time."""
+        for finding in filter(None, (self.finding, self.origin)):
+            yield from (fact_with_id(self.incident, fact_id) for fact_id in finding.claim.facts)
+            if finding.time and not finding.claim.facts:
+                time_us = microseconds(finding.time)
+                yield from during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLES)
+        if self.finding is None:
+            yield from facts_of(self.incident, FactKind.FAILED)
+
+    def lasting_outages(self) -> Iterator[Fact]:
+        """Yield all that is down when the files end, also from an earlier incident."""
+        for outage in self.report.state.outages:
+            for name in primitives_in(self.incident, outage.name):
+                yield from (
+                    fact for fact in of_resource(self.incident, name, *OUTAGES, FactKind.RAN_TWICE) if fact.lasts
+                )
+
+    def of_kind(self, *kinds: FactKind) -> list[Fact]:
+        """Return its facts of some kinds, in order of time."""
+        return [fact for fact in self.facts if fact.kind in kinds]
+
+    @cached_property
+    def resources(self) -> set[str]:
+        """The resources that failed or were down."""
+        return {fact.resource for fact in self.facts if fact.resource}
+
+    @cached_property
+    def onset_us(self) -> int | None:
+        """When the first thing failed or stopped; None if the files do not show it."""
+        seen = (fact for fact in self.facts if fact.begin.earliest_us or fact.kind is FactKind.ABSENT)
+        times = [fact.time_us for fact in seen if fact.time_us and fact.kind in (*_TROUBLES, FactKind.LINK_DOWN)]
+        return min(times, default=microseconds(self.finding.time) if self.finding and self.finding.time else None)
+
+    @cached_property
+    def end_us(self) -> int:
+        """When the last of its facts ended."""
+        return max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
+
+    def covers(self, time_us: int | None) -> bool:
+        """Say whether a time belongs to the incident."""
+        return time_us is not None and self.onset_us is not None and self.onset_us <= time_us <= self.end_us
+
+
+def _without_earlier_moves(facts: Sequence[Fact]) -> list[Fact]:
+    """Return the facts without the requested moves that were complete before a lasting outage began."""
+    outages = [fact for fact in facts if fact.kind is FactKind.DOWN]
+    begin_us = min((fact.span[0] for fact in outages if fact.lasts), default=0)
+    moves = {fact.id for fact in outages if fact.how == "request" and fact.span[1] < begin_us}
+    return [fact for fact in facts if moves.isdisjoint((fact.id, fact.follows))]
+
+
+def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
+    """Return the facts after the last long calm: a finding also counts equal failures of earlier days."""
+    first, end_us = 0, 0
+    for place, fact in enumerate(facts):
+        if fact.time_us is not None and fact.kind in _TROUBLES:
+            first = (
+                place
+                if end_us and (fact.span[0] if fact.kind in OUTAGES else fact.time_us) - end_us > CHAPTERS_APART
+                else first
+            )
+            end_us = max(end_us, fact.span[1])
+    return facts[first:]

@@ -1,0 +1,1 @@
+"""The top of every output: the state of the cluster and the headline."""

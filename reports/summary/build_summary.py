@@ -1,0 +1,100 @@
+"""Builds the summary, which is all that the short outputs show, and the beginning of a report."""
+
+from collections.abc import Iterable, Sequence
+
+from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.model.core import FailedOperation, base_name
+from ha_report.incident.results.finding import Finding
+from ha_report.placement.intended_stops import present_state
+from ha_report.times import utc
+from reports.content.node_cards import node_names
+from reports.summary.headline import chapter_tabs, verdict_of
+from reports.summary.healthy_headline import has_logs
+from reports.summary.remaining_risks import other_causes, safety_parts
+from reports.summary.state_lines import answer_of
+from reports.summary.summary_data import AnswerPart, FailureGroup, Summary, Verdict
+
+
+def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str, quotes: bool = True) -> Summary:
+    """Return the summary; `findings` are in their order, the root cause first.  Without `quotes` no proof is sorted."""
+    summary = summary_as_read(incident, findings, version)
+    if quotes:
+        from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
+
+        summary.proofs = proofs_of(incident, findings, summary.verdict)
+    return in_original_lines(summary, incident.line_maps)
+
+
+def summary_as_read(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
+    """Return the summary without proofs, and with the numbers that lines have in the texts that were read."""
+    failure_groups = group_failures(incident.failed_operations)
+    begin, end = incident.window_us
+    window, state = (utc(begin), utc(end)), present_state(incident)
+    verdict = verdict_of(incident, findings, failure_groups, state)
+    tabs = chapter_tabs(incident, findings, verdict)
+    answer = answer_of(
+        incident,
+        state,
+        has_failures=bool(failure_groups) or verdict.finding is not None,
+        is_healthy=verdict.is_healthy,
+        is_sure=not runs_where_it_failed(incident, verdict),
+        has_logs=has_logs(incident),
+        has_incidents=bool(tabs),
+        has_reminder=verdict.reminder is not None,
+    )
+    return Summary(
+        version=version,
+        zone=incident.zone,
+        window=window,
+        answer=(*answer, *(AnswerPart("source", None, caveat) for caveat in incident.caveats)),
+        state=state,
+        verdict=verdict,
+        cluster=incident.cluster,
+        node_names=frozenset(node_names(incident)),
+        findings=tuple(findings),
+        proofs={},
+        chapters=tabs,
+        safety=safety_parts(incident, state),
+        other_causes=other_causes(findings, verdict),
+        running=_running(incident),
+    )
+
+
+def _running(incident: Incident) -> tuple[tuple[str, bool], ...]:
+    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
+    return tuple((name, not is_down) for name in sorted(names) if (is_down := is_down_now(incident, name)) is not None)
+
+
+def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
+    """Return whether the cluster runs the resource of an error on the node that the error names."""
+    finding = verdict.finding
+    if finding is None or finding.severity != "error" or finding.resource is None:
+        return False
+    return finding.node in whereabouts(incident, finding.resource).running
+
+
+def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[FailureGroup, ...]:
+    """Return one group for each node, resource, operation and result, in order of their first failure.
+
+    A monitor that fails every ten seconds for an hour is one fact, not 360.
+    """
+    groups: dict[tuple[object, ...], list[FailedOperation]] = {}
+    for failed in failed_operations:
+        key = (failed.node, failed.resource, failed.operation, failed.interval_ms, failed.rc, failed.status)
+        groups.setdefault(key, []).append(failed)
+    return tuple(map(_group, groups.values()))
+
+
+def _group(failures: list[FailedOperation]) -> FailureGroup:
+    """Return failures that differ only in time, call and exit reason as a group."""
+    times = [failed.time for failed in failures if failed.time]
+    return FailureGroup(
+        first=failures[0],
+        count=len(failures),
+        last_time=max(times, default=None),
+        exit_reasons=tuple(dict.fromkeys(failed.exit_reason for failed in failures if failed.exit_reason)),
+        sources=tuple(dict.fromkeys(source for failed in failures for source in failed.sources)),
+    )

@@ -1,0 +1,118 @@
+"""The headline of the report: what failed, where and why; or that nothing failed, and how far the data can show that.
+
+Of several incidents each has a tab with its own headline: that of the report first, then the others, the latest first.
+"""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
+from ha_report.incident.tolerances import AROUND_INCIDENT, LONG_AGO
+from ha_report.times import instant, utc
+from ha_report.translation import Phrase
+from reports.findings.labelled_parts import reworded
+from reports.summary.healthy_headline import counted_failures, no_failure_verdict, snapshot_problems
+from reports.summary.summary_data import ChapterTab, FailureGroup, Verdict
+from reports.text.formatting import list_text
+
+MOST_TABS = 6  # the errors of more incidents are among the other findings
+
+
+def verdict_of(
+    incident: Incident,
+    findings: Sequence[Finding],
+    failure_groups: Sequence[FailureGroup],
+    state: ServiceState,
+) -> Verdict:
+    """Return the first finding as the verdict, unless it is only advice, old, or a remark on a healthy cluster."""
+    outdated = [finding for finding in findings if is_outdated(incident, finding)]
+    recent = [finding for finding in findings if finding not in outdated]
+    if any(finding.severity == "error" for finding in recent):
+        return error_verdict(incident, recent[0])
+    over = [finding for finding in recent if finding.claim.topic == Topic.OLD_RECORD]
+    explained = {(finding.resource, finding.node) for finding in (*over, *outdated)}
+    current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
+    if current:
+        from reports.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
+
+        return failures_verdict(incident, current)
+    problems = [*snapshot_problems(incident), *counted_failures(incident, explained)]
+    no_failure = no_failure_verdict(incident, recent, state, problems)
+    if not recent or recent[0].claim.depth == Depth.ADVICE:
+        return no_failure
+    first = recent[0]
+    is_node_down = first.node in {node.name for node in state.members.down}
+    is_news = not (no_failure.is_healthy or problems or is_long_over(incident, first))
+    leads = first.severity == "warning" or is_node_down or is_news or (over and failure_groups)
+    return finding_verdict(first) if leads else no_failure
+
+
+def is_long_over(incident: Incident, finding: Finding) -> bool:
+    """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
+    if finding.severity != "notice" or finding.time is None or not is_node_up(incident, finding.node or ""):
+        return False
+    return instant(incident.window_us[1] or 0) - finding.time > timedelta(microseconds=LONG_AGO)
+
+
+def error_verdict(incident: Incident, finding: Finding) -> Verdict:
+    """Return an error as the verdict; of a resource that only failed to start on one more node, it says first where it runs."""
+    verdict = finding_verdict(finding)
+    running = whereabouts(incident, finding.resource).running if finding.resource and finding.node else ()
+    if not running or finding.node in running:
+        return verdict
+    instead = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))
+    return verdict._replace(sentence=reworded(verdict.sentence, "could not start", instead))
+
+
+def finding_verdict(finding: Finding) -> Verdict:
+    """Return a finding as the verdict."""
+    confidence = None if finding.claim.lacks_cause else finding.confidence
+    return Verdict(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
+
+
+def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[ChapterTab, ...]:
+    """Return a tab for each incident; none if there is only one."""
+    found = chapters(incident, findings)
+    lead = next((chapter for chapter in found if any(entry is verdict.finding for entry in chapter.findings)), None)
+    others = [chapter for chapter in reversed(found) if chapter is not lead]
+    recent = [chapter for chapter in others if not all(is_outdated(incident, finding) for finding in chapter.findings)]
+    if verdict.finding is None or not recent:
+        return ()
+    elsewhere = {id(finding) for chapter in others for finding in chapter.findings} | {id(verdict.finding)}
+    together = tuple(finding for finding in findings if finding.severity == "error" and id(finding) not in elsewhere)
+    return (
+        tab(verdict.finding, verdict, together, lead),
+        *(
+            tab(chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter)
+            for chapter in recent[: MOST_TABS - 1]
+        ),
+    )
+
+
+def tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
+    """Return the tab of an incident; without a `chapter`, nobody knows when it was."""
+    begin, end = (chapter.begin_us - AROUND_INCIDENT, chapter.end_us + AROUND_INCIDENT) if chapter else (None, None)
+    return ChapterTab(name_of(finding), finding.time, utc(begin), utc(end), verdict, others)
+
+
+def name_of(finding: Finding) -> str:
+    """Return a few words for an incident: "node07 lost", "app_web11"."""
+    if finding.claim.topic == Topic.SPLIT:
+        return Phrase("split brain")
+    if finding.claim.topic == Topic.LOST_NODE and finding.node:
+        return Phrase("{node} lost", node=finding.node)
+    return finding.resource or finding.node or finding.title
+
+
+def older_failures(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
+    """Return the failures from before the logs, which only a status output or the CIB still records."""
+    found: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
+    for finding in findings:
+        is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
+        if is_failure and finding is not verdict.finding and is_outdated(incident, finding):
+            found.setdefault((finding.resource, finding.node), finding)
+    return tuple(found.values())

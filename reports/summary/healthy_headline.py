@@ -1,0 +1,194 @@
+"""The headline where no operation failed: that the cluster is healthy, or how far the files can show it."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from itertools import chain
+
+from ha_report.incident.cluster_config.lookups import configurations
+from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import InputFile
+from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.times import local
+from ha_report.translation import Phrase
+from reports.findings.labelled_parts import labelled_parts
+from reports.summary.state_lines import count_parts
+from reports.summary.summary_data import Verdict
+from reports.text.formatting import list_text, window_text
+
+LIMIT = Phrase("There may be failures that these files do not cover.")
+COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}
+NO_FAILURE = ("No failed operation found in {count} file", "No failed operation found in {count} files")
+NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in {count} files")
+
+
+def no_failure_verdict(
+    incident: Incident, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
+) -> Verdict:
+    """Return that nothing failed, as far as the files can show it; `problems` are sentences on what speaks against it."""
+    read = [entry for entry in incident.inputs if not entry.skipped]
+    if not problems and is_healthy(state, findings):
+        return healthy_verdict(incident, findings, read, state)
+    about_cluster = incident.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
+    sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
+    if not about_cluster and any(known.resources or known.nodes for known in configurations(incident)):
+        sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
+    if not read:
+        sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
+    severities = _severities(incident)
+    has_warning = any(finding.severity == "warning" for finding in findings)
+    is_doubtful = not about_cluster or problems or severities["error"] or has_warning
+    cause = Phrase.joined(
+        [
+            *problems,
+            *disabled_resources(incident),
+            *coverage(incident, read),
+            *log_problems(severities),
+            *other_findings(findings),
+            LIMIT,
+        ]
+    )
+    return Verdict(sentence, "warning" if is_doubtful else "notice", None, cause, None)
+
+
+def _severities(incident: Incident) -> Counter[str]:
+    from reports.content.event_importance import table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
+
+    return Counter(table_of(incident).severity)
+
+
+def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
+    """Return whether a status output shows that all is well, and nothing but advice is found besides."""
+    return (
+        state.has_status
+        and state.members.online > 0
+        and not (state.has_trouble or state.fence_devices_down or state.hidden or state.is_cut_off)
+        and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
+    )
+
+
+def healthy_verdict(
+    incident: Incident, findings: Sequence[Finding], read: Sequence[InputFile], state: ServiceState
+) -> Verdict:
+    """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
+    counts = Phrase.joined([part.whole for part in count_parts(incident, state) if part.label is None], ", ")
+    changes = [
+        finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
+    ]
+    cause = Phrase.joined(
+        [
+            *(Phrase("{title}. {cause}", title=each.title, cause=_in_short(each)) for each in changes[:1]),
+            *disabled_resources(incident),
+            *coverage(incident, read),
+        ]
+    )
+    sentence = (
+        Phrase("{counts}; nothing failed in this period", counts=counts)
+        if has_logs(incident)
+        else Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
+    )
+    held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
+    of_nodes = (finding for finding in held if finding.node in state.members.standby)
+    of_services = (each for each in held if each.resource and not history_of(incident).unwanted_now(each.resource))
+    reminder = next(chain(of_nodes, of_services), None)
+    return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+
+
+def _in_short(finding: Finding) -> str:
+    """Return the cause of a finding, and the end of what followed."""
+    parts = [part for group in labelled_parts(finding) for part in group.parts]
+    causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
+    effects = [
+        part.sentence
+        for part in parts
+        if part.aspect in (Aspect.IMPACT, Aspect.MEANING) and part.sentence.removesuffix(".") not in finding.title
+    ]
+    return Phrase.joined([*causes, *effects[-1:]])
+
+
+def has_logs(incident: Incident) -> bool:
+    """Return whether a log of the cluster covers any of the period; a status forgets failures at a clean-up."""
+    return any(entry.logs(*incident.window_us) for entry in incident.inputs)
+
+
+def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:
+    """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
+    begin, end = incident.window_us
+    names = {entry.node for entry in read if entry.node}
+    nodes = sorted(names & {node.name for node in incident.nodes} or names)  # not the name of an archive
+    if not incident.event_rows and any(entry.is_log and entry.first_time_us for entry in read):
+        yield Phrase("The logs contain no message that ha-report knows.")
+    elif not incident.event_rows:
+        yield Phrase("The files contain no cluster messages.")
+    elif end is not None:
+        window = window_text((local(begin, incident.zone), local(end, incident.zone)))
+        yield (
+            Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
+            if nodes
+            else Phrase("The files cover {window}.", window=window)
+        )
+
+
+def snapshot_problems(incident: Incident) -> Iterator[str]:
+    """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
+    down = [
+        Phrase("{node} was {state}", node=node.name, state=node.state)
+        for node in incident.nodes
+        if "offline" in (node.state or "").lower()
+    ]
+    stuck = [
+        Phrase("{resource} was blocked", resource=resource.id)
+        if resource.blocked
+        else Phrase("{resource} was marked as failed", resource=resource.id)
+        for resource in incident.resources
+        if resource.blocked or resource.failed
+    ]
+    missing, _ = not_running(incident)
+    nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
+    if down or stuck or nowhere:
+        yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
+
+
+def counted_failures(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
+    """Yield the fail counts of failures that no file shows; those of the resources and nodes in `explained` are known."""
+    counts = [
+        Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
+        for count in incident.fail_counts
+        if count.value != "0" and (count.resource, count.node) not in explained
+    ]
+    if counts:
+        yield Phrase("Fail counts show failures that are not in these files: {counts}.", counts=list_text(counts))
+
+
+def disabled_resources(incident: Incident) -> Iterator[str]:
+    """Yield the resources that are stopped on purpose."""
+    _, disabled = not_running(incident)
+    if disabled:
+        yield Phrase("Disabled by target-role, which is not a failure: {resources}.", resources=list_text(disabled))
+
+
+def log_problems(severities: Counter[str]) -> Iterator[str]:
+    """Yield the number of errors and warnings in the logs."""
+    lines = [Phrase.counted(*COUNTED[severity], severities[severity]) for severity in COUNTED if severities[severity]]
+    if lines:
+        yield Phrase("The logs contain {lines}.", lines=list_text(lines))
+
+
+def other_findings(found: Sequence[Finding]) -> Iterator[str]:
+    """Yield how many findings all outputs list."""
+    if findings := [each for each in found if each.claim.topic is not Topic.KNOWN_BUG or each.severity != "notice"]:
+        yield Phrase.counted(
+            "{count} finding is listed below.",
+            "{count} findings are listed below.",
+            len(findings),
+        )
+
+
+def not_running(incident: Incident) -> tuple[list[str], list[str]]:
+    """Return the resources that run nowhere: first those that should run, then those that are disabled."""
+    stopped = [name for name in stopped_everywhere(incident) if name not in stopped_as_configured(incident)]
+    disabled = [name for name in stopped if history_of(incident).unwanted_now(name)]
+    return [name for name in stopped if name not in disabled], disabled

@@ -1,0 +1,88 @@
+"""What the first screen says besides the state and the headline: what is still safe, what is not, and further causes."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.incident.cluster_config.lookups import group_of, multi_node_resources, serves, stack_facts, states_of
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.service_state import ServiceState, impaired_resources
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import PROMOTED, base_name
+from ha_report.incident.results.finding import Finding
+from ha_report.translation import Phrase
+from reports.summary.summary_data import AnswerPart, Verdict
+from reports.text.formatting import list_text
+
+MOST_OTHER_CAUSES = 2
+
+
+def safety_parts(incident: Incident, state: ServiceState) -> tuple[AnswerPart, ...]:
+    """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
+    if not state.has_status or state.members.is_split:
+        return ()
+    return (*_still_running(incident, state), *_fencing(incident, state), *_replicas(incident), *_quorum(incident))
+
+
+def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
+    """Return the first finding on each outage that the headline does not explain."""
+    explained, found = set(verdict.finding.claim.outages if verdict.finding else ()), []
+    for finding in findings:
+        if not explained.issuperset(finding.claim.outages):
+            explained.update(finding.claim.outages)
+            found.append(finding)
+    return tuple(found[:MOST_OTHER_CAUSES])
+
+
+def _promoted(incident: Incident) -> list[str]:
+    return sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED and not row.failed})
+
+
+def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the services that run whole; plain clones are left out, as they mostly support the others."""
+    if not state.has_trouble or any(outage.trouble == "not monitored" for outage in state.outages):
+        return
+    affected = {name for outage in state.outages for name in (outage.name, outage.group)}
+    left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted(incident)})
+    left_out |= {service.name for service in state.flapping}
+    names = dict.fromkeys(base_name(row.id) for row in incident.resources)
+    running = (name for name in names if name not in left_out and whereabouts(incident, name).running)
+    services = (group.id if (group := group_of(incident, name)) else name for name in running if serves(incident, name))
+    if whole := [name for name in dict.fromkeys(services) if name not in affected]:
+        yield AnswerPart("good", Phrase("Still running"), list_text(whole))
+
+
+def _fencing(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    down = {node.name for node in state.members.down}
+    failed = (
+        [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
+        if down
+        else []
+    )
+    if failed:
+        nodes = list_text(sorted({fact.node or "" for fact in failed}))
+        yield AnswerPart("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
+    elif state.is_fencing_down:
+        yield AnswerPart("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
+
+
+def _replicas(incident: Incident) -> Iterator[AnswerPart]:
+    if names := [name for name in _promoted(incident) if _lacks_replica(incident, name)]:
+        yield AnswerPart("doubtful", Phrase("No replica to take over"), list_text(names))
+
+
+def _lacks_replica(incident: Incident, name: str) -> bool:
+    """Say whether each other instance is stopped, has failed, or has a negative promotion score."""
+    instances = states_of(incident, name)
+    running = (row for row in instances if row.runs and not row.failed)
+    scores = ((row, incident.attributes.get(row.node or "", {}).get(f"master-{name}", "")) for row in running)
+    return len(instances) > 1 and sum(row.role in PROMOTED or not score.startswith("-") for row, score in scores) == 1
+
+
+def _quorum(incident: Incident) -> Iterator[AnswerPart]:
+    """Yield that votes are missing, and that one fewer would be no majority."""
+    for facts in [each for each in stack_facts(incident) if each.quorate and each.total_votes][-1:]:
+        votes, expected = facts.total_votes or 0, facts.expected_votes or 0
+        if votes < expected and votes == expected // 2 + 1:
+            text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
+            yield AnswerPart("doubtful", Phrase("Quorum at risk"), text)

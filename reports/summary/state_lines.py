@@ -1,0 +1,296 @@
+"""The answer above the headline: what is down and since when, what recovered, and how many nodes are online."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.at_the_end import ids_of, lasting, lasting_of_nodes, lasting_of_services, of_services
+from ha_report.incident.facts.effects import ON_PURPOSE
+from ha_report.incident.facts.interruptions import Interruption, interruptions
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.history.final_status import Members, NodeOutage
+from ha_report.incident.history.service_state import Outage, ServiceState
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import base_name
+from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
+from ha_report.incident.wording.of_resources import how_often
+from ha_report.incident.wording.times import clock_of, duration_text, for_how_long, since, since_all
+from ha_report.times import SECOND, TimeWord
+from ha_report.translation import Phrase
+from reports.summary.summary_data import AnswerPart
+from reports.text.formatting import list_text
+
+LABELS = {
+    "down": Phrase("Down now"),
+    "runs twice": Phrase("Running on two nodes at once"),
+    "not promoted": Phrase("Not promoted anywhere"),
+    "not monitored": Phrase("May be down, not monitored"),
+    "unsure": Phrase("May be down"),
+}
+CERTAIN = ("down", "runs twice", "not promoted")
+FEW = 3  # names, each of which can have its own time
+_KINDS = {
+    "down": (FactKind.DOWN,),
+    "runs twice": (FactKind.RAN_TWICE,),
+    "not promoted": (FactKind.NOT_PROMOTED,),
+    "unsure": (FactKind.UNSEEN,),
+}
+
+UNKNOWN_STATE = Phrase("Current state not known")
+NOTHING_FAILED = Phrase("nothing failed in this period")
+NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
+
+
+def answer_of(
+    incident: Incident,
+    state: ServiceState,
+    *,
+    has_failures: bool,
+    is_healthy: bool = False,
+    is_sure: bool = True,
+    has_incidents: bool = False,
+    has_logs: bool = True,
+    has_reminder: bool = False,
+) -> tuple[AnswerPart, ...]:
+    """Return the parts of the answer, the gravest first.
+
+    The headline of a healthy cluster has the numbers already.  It is not sure that nothing is down where the headline is
+    about a service that the cluster considers healthy.
+    """
+    if is_healthy:
+        is_done = not (has_reminder or state.members.standby)
+        text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
+        nothing = AnswerPart("good", text, None, _running(incident))
+        interrupted = recovered_parts(incident, state, Phrase("Interrupted"))
+        return (nothing, *disabled_parts(incident, state), *interrupted, *source_parts(incident, state))
+    return (
+        *outage_parts(incident, state.outages),
+        *node_parts(incident, state.members.down),
+        *weak_parts(incident, state),
+        *calm_parts(incident, state, is_sure=is_sure),
+        *count_parts(incident, state),
+        *recovered_parts(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
+        *(() if has_failures or state.has_trouble else nothing_failed(state, has_logs=has_logs)),
+        *source_parts(incident, state),
+    )
+
+
+def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[AnswerPart]:
+    """Yield the services in trouble, a part for each kind of trouble."""
+    for trouble, label in LABELS.items():
+        if facts := {outage.name: _facts_of(incident, outage) for outage in outages if outage.trouble == trouble}:
+            yield _with_times(incident, "bad" if trouble in CERTAIN else "doubtful", label, facts)
+
+
+def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
+    if outage.trouble == "not monitored":
+        return lasting(incident, FactKind.MAINTENANCE)
+    found = lasting_of_services(incident, [outage.name], *_KINDS[outage.trouble])
+    return found or of_services(incident, [outage.name], FactKind.FAILED)[-1:]
+
+
+def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[AnswerPart]:
+    """Yield the nodes that are down, and those that others lost."""
+    for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
+        names = (node.name for node in nodes if node.is_known is is_known)
+        if facts := {name: lasting_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
+            yield _with_times(incident, "bad", label, facts)
+
+
+def weak_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the services that run, but fail again and again or lack instances."""
+    flapping = [
+        Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
+        for service in state.flapping
+    ]
+    degraded = [
+        Phrase("{name} (on {count} of {all} nodes)", name=clone.name, count=str(clone.running), all=str(clone.wanted))
+        for clone in state.degraded
+    ]
+    if flapping:
+        failures = of_services(incident, (service.name for service in state.flapping), FactKind.FAILED)
+        yield AnswerPart("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
+    if degraded:
+        clones = [clone.name for clone in state.degraded]
+        instances = (base_name(row.id) for row in incident.resources if row.parent in clones)
+        runs = of_services(incident, (*clones, *instances), FactKind.RAN)
+        yield AnswerPart("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
+
+
+def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> AnswerPart:
+    """Return names with the time since when their facts hold.  One time stands for all only if all have it."""
+    begins = {name: begin for name, own in facts.items() if (begin := _begin_of(incident, own))}
+    times = sorted(begin.latest_us or 0 for begin in begins.values())
+    names, clock = list_text(list(facts)), clock_of(incident)
+    if not begins:
+        text = names
+    elif len(begins) == len(facts) and times[-1] - times[0] <= ABOUT:
+        text = Phrase("{names}, {since}", names=names, since=since_all([*begins.values()], clock))
+    elif len(facts) <= FEW:
+        each = (Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts)
+        text = Phrase.joined(each, ", ")
+    else:
+        first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
+        text = Phrase("{names}, some {since}", names=names, since=since(first, clock))
+    return AnswerPart(kind, label, text, ids_of(fact for own in facts.values() for fact in own))
+
+
+def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when the first of some facts began; None if only the last status shows it."""
+    first = min(facts, key=order_of, default=None)
+    if first is None or first.time_us is None:
+        return None
+    is_status = any(
+        abs((each.time_us or 0) - first.time_us) < SECOND for each in incident.snapshots if each.format != "cib"
+    )
+    is_last = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
+    if first.begin.earliest_us is None and first.follows is None and is_status and is_last:
+        return None
+    return Bounds(first.begin.earliest_us or 0, first.time_us)
+
+
+def calm_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
+    """Yield that nothing is down, or that the files do not show it."""
+    if state.members.is_split:
+        sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
+        yield AnswerPart(
+            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(lasting(incident, FactKind.SPLIT))
+        )
+    if state.has_trouble:
+        return
+    if is_state_unknown(state):
+        yield AnswerPart("doubtful", UNKNOWN_STATE, None)
+    elif state.hidden:
+        text = Phrase.counted("{count} resource that the status does not name",
+                              "{count} resources that the status does not name", state.hidden)  # fmt: skip
+        yield AnswerPart("doubtful", LABELS["down"], text)
+    elif state.fence_devices_down:
+        yield _stopped(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield AnswerPart("good", Phrase("No service is down"), None, _running(incident))
+    else:
+        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None, _running(incident))
+
+
+def is_state_unknown(state: ServiceState) -> bool:
+    """Return whether no whole status shows the nodes or the resources."""
+    return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))
+
+
+def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
+    """Return that nothing is down; on a node in maintenance mode, nobody would notice."""
+    is_watched = not (state.in_maintenance and state.resources_unknown)
+    return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
+
+
+def count_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield how many nodes are online and how many resources run, where the files show any of that."""
+    members = state.members
+    if members.is_counted and (members.online or members.down):
+        facts = lasting(incident, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
+        yield AnswerPart("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
+    if state.resources > state.resources_unknown or state.outages:
+        resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
+        text = (
+            Phrase("{count} of {all} resources known to be running", **resources)
+            if state.resources_unknown or any(outage.trouble not in CERTAIN for outage in state.outages)
+            else Phrase("{count} of {all} resources running", **resources)
+        )
+        yield from () if members.is_split else [AnswerPart("plain", None, text, _running(incident))]
+    yield from disabled_parts(incident, state)
+
+
+def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the resources that are stopped on purpose."""
+    if state.disabled:
+        yield _stopped(incident, "plain", Phrase("Disabled"), state.disabled)
+    if state.stopped_as_configured:
+        yield _stopped(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
+
+
+def _stopped(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:
+    return AnswerPart(
+        kind, label, list_text(names), ids_of(lasting_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
+    )
+
+
+def _running(incident: Incident) -> tuple[str, ...]:
+    """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
+    runs = {(run.resource, run.node): run for run in facts_of(incident, FactKind.RAN)}
+    unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
+    return ids_of((*unended, *lasting(incident, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
+        facts_of(incident, FactKind.FAILED)[-1:]
+    )
+
+
+def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
+    """Return "2 of 2 nodes online (node01 in standby)"."""
+    nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
+    if members.is_split:
+        text = Phrase("{count} of {all} nodes up", **nodes)
+    elif members.online + len(members.down) < members.total:
+        text = Phrase("{count} of {all} nodes known to be online", **nodes)
+    else:
+        text = Phrase("{count} of {all} nodes online", **nodes)
+    if standby := [name for name in members.standby if name not in in_maintenance]:
+        text = Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(standby))
+    if in_maintenance:
+        text = Phrase("{nodes} ({names} in maintenance)", nodes=text, names=list_text(in_maintenance))
+    return text
+
+
+def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
+    """Yield the services that were down and run again, and apart from them those that only a request interrupted."""
+    for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
+        names = (recovery.name for recovery in state.recoveries if recovery.is_requested is is_requested)
+        if by_name := {name: own for name in names if (own := _interruptions_of(incident, name))}:
+            facts = ids_of(fact for own in by_name.values() for each in own for fact in each.outages)
+            yield AnswerPart("plain", heading, _with_lengths(incident, by_name), facts)
+
+
+def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
+    """Return services with the length and time of their longest interruption."""
+    every = [each for own in by_name.values() for each in own]
+    longest = max(every, key=_likely_length).whole
+    time = clock_of(incident)(longest.time_us or 0)  # it was surely down then
+    words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
+    if len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in every}) == 1:
+        return Phrase("{names}, {length|} around {time}", **words)
+    if len(by_name) == 1:
+        return Phrase("{names}, {often}, the longest {length|} around {time}", often=how_often(len(every)), **words)
+    return Phrase("{names}, the longest {length|} around {time}", **words)
+
+
+def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
+    """Return the interruptions of a service; those that were wholly on request count only if there was no other."""
+    over = (fact for fact in of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us)
+    found = interruptions(fact for fact in over if fact.how not in ON_PURPOSE)
+    return [each for each in found if any(fact.how != "request" for fact in each.outages)] or found
+
+
+def _likely_length(interruption: Interruption) -> int:
+    least_us, most_us = interruption.whole.length
+    return ((least_us or 0) + (most_us or least_us or 0)) // 2
+
+
+def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:
+    """Yield that the files show no failure, where they show anything."""
+    if state.members.online or state.resources > state.resources_unknown:
+        yield AnswerPart("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
+
+
+def source_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield for which time the answer holds, and whether it only follows from logs."""
+    if state.time_us is None:
+        return
+    # With its date, as nobody knows how old a report is when it is read.
+    time = TimeWord(state.confirmed_us or state.time_us, dated=True)
+    if state.has_status:
+        yield AnswerPart("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
+    else:
+        yield AnswerPart(
+            "source",
+            None,
+            Phrase(
+                "from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=incident.zone.tzname(None)
+            ),
+        )

@@ -1,0 +1,131 @@
+"""The summary as plain data: all that the short outputs show, and the beginning of a report.
+
+Times are aware datetimes in UTC; unknown is None.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timezone
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.incident.model.core import ClusterFacts, Evidence, FailedOperation, Source
+from ha_report.incident.results.finding import Finding
+from ha_report.translation import Phrase
+from reports.text.local_times import in_zone
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+FIRST_LINES = 3  # of a proof, which differ in kind where they can
+
+
+class FailureGroup(NamedTuple):
+    """Failed executions of one operation with one result on one node."""
+
+    first: FailedOperation
+    count: int  # type: ignore[assignment]  # in place of the method of tuples
+    last_time: datetime | None
+    exit_reasons: tuple[str, ...]  # distinct, in order of time
+    sources: tuple[Source, ...]
+
+
+class Verdict(NamedTuple):
+    """The headline of the report: what failed, where and why."""
+
+    sentence: str
+    severity: str  # "error", "warning", "notice"
+    confidence: str | None  # None: no rule found a cause
+    cause: str | None  # a few more sentences
+    finding: Finding | None  # the source of the sentence, if it is from a rule
+    evidence: tuple[Evidence, ...] = ()
+    is_healthy: bool = False  # a status output shows that all is well, and there is nothing to do
+    reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
+
+
+class AnswerPart(NamedTuple):
+    """A part of the answer above the headline: "Down: web, since 21:16:49"."""
+
+    kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
+    label: str | None
+    text: str | None
+    facts: tuple[str, ...] = ()  # the ids of those that it tells
+
+    @property
+    def whole(self) -> str:
+        """The part as plain text."""
+        if self.label and self.text:
+            return Phrase("{label}: {text}", label=self.label, text=self.text)
+        return self.label or self.text or ""
+
+
+class ChapterTab(NamedTuple):
+    """One of several incidents: "03:12 node07 lost"."""
+
+    name: str
+    time: datetime | None  # of its failure
+    begin: datetime | None  # what the timeline shows of it
+    end: datetime | None
+    verdict: Verdict
+    others: tuple[Finding, ...]  # the other errors of the same time
+
+
+class Proof(NamedTuple):
+    """The lines of a proof, in the order in which they are shown."""
+
+    first: tuple[Evidence, ...]  # at most FIRST_LINES, the deciding line first
+    rest: tuple[Evidence, ...]
+    marked: tuple[str, ...]  # the deciding words
+
+    @property
+    def deciding(self) -> tuple[Evidence, ...]:
+        """The one line that is shown unasked; none if the first ones are all XML, which few people can read."""
+        return tuple(line for line in self.first if not line.text.lstrip().startswith("<"))[:1]
+
+    @property
+    def supporting(self) -> tuple[Evidence, ...]:
+        """All other lines."""
+        return tuple(line for line in (*self.first, *self.rest) if line not in self.deciding)
+
+
+@dataclass(kw_only=True, eq=False, repr=False)
+class Summary:
+    """What the short outputs show of an incident."""
+
+    version: str  # of the program that made it
+    zone: timezone  # of the cluster's logs
+    window: tuple[datetime | None, datetime | None]
+    answer: tuple[AnswerPart, ...]
+    state: ServiceState
+    verdict: Verdict
+    cluster: ClusterFacts
+    node_names: frozenset[str]  # of all nodes that a snapshot, a failure or a log names
+    findings: tuple[Finding, ...]
+    proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
+    chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
+    safety: tuple[AnswerPart, ...] = ()  # what still runs, and what protection is gone
+    other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
+    running: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
+
+    def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
+        """Return the lines of a finding or a verdict in the order in which they are shown."""
+        return self.proofs.get(evidence) or Proof(evidence[:FIRST_LINES], evidence[FIRST_LINES:], ())
+
+    @property
+    def other_findings(self) -> tuple[Finding, ...]:
+        """The findings without the one that is the verdict."""
+        return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
+
+    @property
+    def pressing_findings(self) -> tuple[Finding, ...]:
+        """The other findings that a first screen names: errors that last, or all on the past where none leads."""
+        if self.verdict.finding is None and not self.verdict.is_healthy:
+            return tuple(found for found in self.findings if not found.claim.is_about_future)
+        errors = (found for found in self.other_findings if found.severity == "error" and found.claim.over_us is None)
+        return (*self.other_causes, *(found for found in errors if found not in self.other_causes))
+
+    @cached_property
+    def in_local_time(self) -> "Self":
+        """The same as people read it: each time, also those in sentences, in the zone of the cluster's logs."""
+        return in_zone(self, self.zone)

@@ -1,0 +1,174 @@
+"""The answer on one screen: what is down and since when, why, and the first steps.
+
+Explanations are cut to fit.  Steps never are: a sentence may warn of the command that follows it.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.results.finding import Aspect
+from ha_report.translation import Phrase
+from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
+from reports.findings.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.summary.summary_data import Summary, Verdict
+from reports.terminal.finding import answer, confidence_of, quotation, quoted_line, steps
+from reports.terminal.style import Terminal, columns
+
+ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
+ANSWER_ROWS, TITLE_ROWS = 6, 3
+EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be shown
+MOST_OTHERS = 3  # findings, where there is room
+_FIRST_ROWS = 2  # each part gets these before any gets more
+_IMPORTANCE = (
+    Aspect.SAID,
+    Aspect.CAUSE,
+    Aspect.DIFFERS,
+    Aspect.CHANGED,
+    Aspect.OPEN,
+    Aspect.IMPACT,
+    Aspect.MEANING,
+    Aspect.RULED_OUT,
+)
+_SENTENCE_END = when_used(r"(?<=\.)(?= )|(?<=。)")
+_OPEN_QUOTATION = when_used(r"“[^”]*$|「[^」]*$")
+_COLOUR = when_used(r"\x1b\[[\d;]*m")
+
+
+def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
+    """Return what is down, and the headline."""
+    report = report.in_local_time
+    return [*_state(report, terminal), *_title(report.verdict, terminal)]
+
+
+def lines(report: Summary, terminal: Terminal) -> list[str]:
+    """Return lines that take at most ROWS rows of the terminal."""
+    report = report.in_local_time
+    headline = report.verdict
+    head = [*_state(report, terminal), "", *_title(headline, terminal)]
+    finding = headline.finding or headline.reminder
+    plan = plan_of(finding, report.node_names) if finding else []
+    room = ROWS - len(head) - len(_footer(len(plan), terminal))
+    reserved = len(_explanation(headline, terminal, EXPLANATION_ROWS))
+    shown = _fitting_steps(plan, terminal, room - min(reserved, _FIRST_ROWS), room - reserved)
+    todo = _step_block(shown, terminal)
+    why = _explanation(headline, terminal, room - _rows(todo, terminal))
+    body = [*why, *todo]
+    for extra in (*_other_findings(report, terminal), _deciding_line(report, terminal)):
+        body += extra if _rows([*body, *extra], terminal) <= room else []
+    return [*head, *body, *_footer(sum(step not in shown for step in plan), terminal)]
+
+
+def _state(report: Summary, terminal: Terminal) -> list[str]:
+    state = list(answer(report, terminal))
+    return state if len(state) <= ANSWER_ROWS else [*state[: ANSWER_ROWS - 1], "  …"]
+
+
+def _title(headline: Verdict, terminal: Terminal) -> list[str]:
+    confidence = confidence_of(headline, terminal)
+    title = terminal.say.text(short_title(headline.sentence))
+    rows = _cut(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
+    return [terminal.paint(row, headline.severity) for row in rows]
+
+
+def _explanation(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
+    """Return the parts of the explanation in at most `room` rows; the less important ones are cut first."""
+    groups = labelled_parts(headline)
+    texts = [_labelled(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
+    order = sorted(range(len(groups)), key=lambda number: _IMPORTANCE.index(groups[number].aspect))
+    shown: list[list[str]] = [[] for _ in groups]
+    for most in (_FIRST_ROWS, room):
+        for number in order:
+            free = room - sum(map(len, shown)) + len(shown[number])
+            rows = _cut(texts[number], min(most, free), terminal, later="  " if headline.finding else "")
+            # One row of a longer text says too little.
+            shown[number] = [] if len(rows) == 1 and rows[0].endswith(" …") else rows
+    return [row for rows in shown for row in rows]
+
+
+def _labelled(group: LabelledParts, terminal: Terminal) -> str:
+    words = group.parts[0].words
+    text = quotation(words) if words else group.text
+    return terminal.say("{label}: {text}", label=group.label, text=text)
+
+
+def _cut(text: str, most: int, terminal: Terminal, *, later: str, after: str = "") -> list[str]:
+    """Return a text and `after` in at most `most` rows: its first sentences, or else its first words."""
+    if most <= 0:
+        return []
+    rows = terminal.wrapped(text + after, "", later)
+    if len(rows) <= most:
+        return rows
+    start = text[: most * terminal.width]
+    ends = [found.start() for found in _SENTENCE_END.finditer(start)]
+    cuts = (
+        *(start[:end] for end in reversed(ends) if not _OPEN_QUOTATION.search(start, 0, end)),
+        *(f"{start[:end].rstrip()} …" for end in range(len(start) - 1, 0, -1) if _may_end(start, end)),
+    )
+    tried = (terminal.wrapped(cut + after, "", later) for cut in cuts)
+    return next((fitting for fitting in tried if len(fitting) <= most), rows[:most])
+
+
+def _may_end(text: str, place: int) -> bool:
+    return text[place] == " " or columns(text[place]) > 1
+
+
+def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual: int) -> list[RemedyStep]:
+    """Return the first step of each kind and the first command in `most` rows, and more steps in `usual` rows."""
+    first = first_steps(plan)
+    if _rows(_step_block(first, terminal), terminal) > most:
+        first = []
+    shown = {step.number: step for step in first}
+    for step in (step for step in plan if step.number not in shown):
+        has_command = any(earlier.commands for earlier in shown.values())
+        part = next(
+            (
+                part
+                for part in ((step,) if has_command else _beginnings(step))
+                if _rows(_step_block([*shown.values(), part], terminal), terminal) <= (usual if has_command else most)
+            ),
+            None,
+        )
+        shown |= {part.number: part} if part else {}
+        if part != step:
+            break
+    return list(shown.values())
+
+
+def _beginnings(step: RemedyStep) -> Iterator[RemedyStep]:
+    """Yield a step, then the same without its last commands."""
+    yield step
+    counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
+    yield from (step._replace(commands=step.commands[:count]) for count in counts)
+
+
+def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
+    rows = list(steps(sorted(shown, key=lambda step: step.number), terminal, spaced=False))
+    return ["", *rows] if rows else []
+
+
+def _other_findings(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
+    """Yield the rows of the first other findings that need attention."""
+    for finding in report.pressing_findings[:MOST_OTHERS]:
+        text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
+        yield _cut(text, _FIRST_ROWS, terminal, later="  ")
+
+
+def _deciding_line(report: Summary, terminal: Terminal) -> list[str]:
+    proof = report.proof(report.verdict.evidence)
+    return ["", *quoted_line(proof.first[0], proof.marked, terminal)] if proof.first else []
+
+
+def _footer(steps_left: int, terminal: Terminal) -> list[str]:
+    if not steps_left:
+        return terminal.wrapped(Phrase("For the full report, use --all."), style="soft")
+    text = Phrase.counted(
+        "For {count} more step and the full report, use --all.",
+        "For {count} more steps and the full report, use --all.",
+        steps_left,
+    )
+    return terminal.wrapped(text, style="soft")
+
+
+def _rows(text: Iterable[str], terminal: Terminal) -> int:
+    """Return how many rows lines take; the terminal itself wraps a long command."""
+    return sum(max(-(-columns(_COLOUR.sub("", line)) // terminal.width), 1) for line in text)

@@ -1,0 +1,182 @@
+"""What `show` prints by default: the state, the headline with its deciding line, the steps, and a few facts.
+
+Where that is too long, the least important parts are left to `--all`.  No sentence is cut.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.translation import Phrase
+from reports.content.excerpts import key_steps
+from reports.content.report_data import Report, StoryStep
+from reports.findings.labelled_parts import parts_below_state, short_title
+from reports.findings.remedy_steps import RemedyStep, plan_of
+from reports.summary.unread_files import unread
+from reports.terminal.finding import answer, headline_lines, labelled_lines, place_of, quotation, steps, story_lines
+from reports.terminal.style import Terminal
+
+MOST_LINES = 40
+MOST_LINES_IF_HEALTHY = 8
+MOST_FACTS = 5
+MOST_OTHER_FINDINGS = 3
+MOST_FURTHER_OUTAGES = 20
+MOST_NOTES = 3
+_ESSENTIAL = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
+
+
+class _Selection(NamedTuple):
+    """How much of a report is printed."""
+
+    aspects: frozenset[Aspect]
+    steps: int
+    facts: int
+
+
+def lines(report: Report, terminal: Terminal) -> list[str]:
+    """Return as much as fits into MOST_LINES; the cause and the steps up to the first command are always there.
+
+    The headlines of further outages come on top of that, so that they do not displace the steps.
+    """
+    report = report.in_local_time
+    finding = report.verdict.finding or report.verdict.reminder
+    plan = plan_of(finding, report.node_names) if finding else []
+    if report.verdict.is_healthy:
+        return _healthy(report, len(plan), terminal)
+    untold, printed = _untold_facts(report), []
+    most_lines = MOST_LINES + len([*_headlines(_further_outages(report), terminal)])
+    for selection in _selections(plan):
+        printed = [
+            *answer(report, terminal),
+            "",
+            *headline_lines(report.verdict, terminal),
+            *_explanation(report, terminal, selection.aspects),
+            *_other_findings(report, terminal),
+            *steps(plan[: selection.steps], terminal),
+            *_facts(untold, selection.facts, report, terminal),
+            "",
+            *_notes(report, terminal),
+            *_footer(len(plan) - selection.steps, terminal),
+        ]
+        if len(printed) <= most_lines:
+            break
+    return printed
+
+
+def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
+    """Yield ever shorter selections.  Steps go from the end, as each may rely on those before it."""
+    aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
+    for facts in range(MOST_FACTS, -1, -1):
+        yield _Selection(aspects, len(plan), facts)
+    remedy = sum(step.kind != "verify" for step in plan)
+    yield _Selection(aspects, remedy, 0)
+    yield _Selection(aspects - {Aspect.IMPACT, Aspect.MEANING}, remedy, 0)
+    first_command = next((step.number for step in plan[:remedy] if step.commands), min(remedy, 1))
+    for count in range(remedy, first_command - 1, -1):
+        yield _Selection(_ESSENTIAL, count, 0)
+
+
+def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
+    """Return the lines for a cluster that needs nothing; what happened in it is told if there is room."""
+    head = [*answer(report, terminal), *headline_lines(report.verdict, terminal)]
+    foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(optional_steps, terminal)]
+    if reminder := report.verdict.reminder:
+        return [*head, *terminal.wrapped(reminder.title), *foot]
+    details = terminal.wrapped(report.verdict.cause or "")
+    if len(head) + len(details) + len(foot) > MOST_LINES_IF_HEALTHY:
+        return [*head, *foot]
+    return [*head, *details, *foot]
+
+
+def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
+    """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
+    groups = [group for group in parts_below_state(report.verdict, report) if group.aspect in aspects]
+    title = short_title(report.verdict.sentence)
+    yield from labelled_lines(groups, terminal, "  ", title=title)
+    proof = report.proof(report.verdict.evidence)
+    if not proof.first or any(group.aspect is Aspect.SAID for group in groups):
+        return
+    line = (proof.deciding or proof.first)[0]
+    if any(line in part.proof[:1] for group in groups if group.aspect is Aspect.CHANGED for part in group.parts):
+        return
+    words = " … ".join(proof.marked) or line.text.strip()
+    if words in title or not proof.deciding:
+        text = Phrase("See {place}", place=place_of(line))
+    else:
+        text = Phrase("{label}: {text}", label=place_of(line), text=quotation(words))
+    yield from terminal.wrapped(text, "  ", "    ", style="soft")
+
+
+def _other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the headlines of the other findings that need attention."""
+    others = report.pressing_findings
+    if others:
+        yield from terminal.heading(terminal.say("Also found"))
+    listed = _listed_findings(report)
+    yield from _headlines(listed, terminal)
+    if more := len(others) - len(listed):
+        yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', more)}"
+
+
+def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]:
+    for finding in findings:
+        yield from terminal.wrapped(short_title(finding.title), "  ", "    ", style=finding.severity)
+
+
+def _listed_findings(report: Report) -> list[Finding]:
+    return [*report.pressing_findings[:MOST_OTHER_FINDINGS], *_further_outages(report)]
+
+
+def _further_outages(report: Report) -> list[Finding]:
+    """Return the findings beyond the first few that say why yet another resource is down."""
+    others, found = report.pressing_findings, []
+    first = filter(None, (report.verdict.finding, *others[:MOST_OTHER_FINDINGS]))
+    explained = {name for finding in first for name in finding.claim.outages}
+    for finding in others[MOST_OTHER_FINDINGS:]:
+        if not (finding.claim.is_cause_unknown or explained.issuperset(finding.claim.outages)):
+            explained.update(finding.claim.outages)
+            found.append(finding)
+    return found[:MOST_FURTHER_OUTAGES]
+
+
+def _untold_facts(report: Report) -> list[StoryStep]:
+    """Return what went wrong or recovered since the headline's trouble, unless the screen already tells it."""
+    told = {fact for part in report.answer for fact in part.facts}
+    told.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
+    if finding := report.verdict.finding:
+        told.update(finding.claim.facts, *(part.facts for part in finding.parts))
+    untold = [step for step in report.story if step.severity != "notice" and told.isdisjoint(step.facts)]
+    if finding is None or finding.time is None:
+        return [step for step in untold if step.severity == "error"]
+    return [step for step in untold if step.time and step.time >= finding.time]
+
+
+def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
+    if not (story and most):
+        return
+    yield from terminal.heading(terminal.say("What else happened"))
+    for step in key_steps(story, most):
+        yield from story_lines(step, report, terminal)
+
+
+def _notes(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield which logs are missing, and what could not be read."""
+    notes = unread(report)
+    if report.verdict.finding:
+        gaps = (found for found in report.other_findings if found.claim.topic is Topic.MISSING_DATA)
+        notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]
+    for text in notes[:MOST_NOTES]:
+        yield from terminal.wrapped(text, "! ", "  ")
+    if (more := len(notes) - MOST_NOTES) > 0:
+        yield f"! {terminal.say.counted('{count} more note on the input', '{count} more notes on the input', more)}"
+
+
+def _footer(steps_left: int, terminal: Terminal) -> Iterable[str]:
+    if not steps_left:
+        return terminal.wrapped(Phrase("Add --all for the proof, the timeline and the rest."), style="soft")
+    text = Phrase.counted(
+        "Add --all for {count} more step, the proof and the timeline.",
+        "Add --all for {count} more steps, the proof and the timeline.",
+        steps_left,
+    )
+    return terminal.wrapped(text, style="soft")

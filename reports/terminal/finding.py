@@ -1,0 +1,175 @@
+"""The answer and the leading finding in a terminal: state, headline, explanation, steps and proof."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Finding
+from ha_report.translation import Phrase
+from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
+from reports.findings.remedy_steps import RemedyStep, StepCommand, plan_of, sections
+from reports.summary.summary_data import Summary, Verdict
+from reports.terminal.style import Terminal, columns, padded
+from reports.text.control_characters import one_line
+from reports.text.formatting import clock_text, common_day
+
+if TYPE_CHECKING:
+    from reports.content.report_data import StoryStep
+
+ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
+WIDEST_LABEL = 18  # columns; a longer label has a line of its own
+COMMAND_INDENT = "     "
+_RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
+
+
+def answer(report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield what is down now; a line for each kind of trouble, then the rest."""
+    for part in (*report.answer, *report.safety):
+        if part.kind in ANSWER_STYLES:
+            yield from terminal.wrapped(part.whole, "", "  ", ANSWER_STYLES[part.kind])
+    rest = (terminal.say.text(part.whole) for part in report.answer if part.kind not in ANSWER_STYLES)
+    yield from terminal.wrapped("; ".join(rest), style="soft")
+
+
+def confidence_of(headline: Verdict, terminal: Terminal) -> str:
+    """Return how sure the cause is; nothing if the headline is no finding."""
+    if headline.confidence:
+        return terminal.say(headline.confidence)
+    return terminal.say("cause not known") if headline.finding else ""
+
+
+def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
+    """Return the headline, and how sure its cause is."""
+    title, confidence = terminal.say.text(short_title(headline.sentence)), confidence_of(headline, terminal)
+    return terminal.wrapped(f"{title} ({confidence})" if confidence else title, style=headline.severity)
+
+
+def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield the headline, its explanation, what to do, and the proof."""
+    say, headline = terminal.say, report.verdict
+    yield from terminal.wrapped(headline.sentence, style=headline.severity)
+    rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
+    yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
+    yield ""
+    yield from explanation(headline.finding, terminal) if headline.finding else terminal.wrapped(headline.cause or "")
+    if found := headline.finding or headline.reminder:
+        yield from steps(plan_of(found, report.node_names), terminal)
+    if headline.evidence:
+        proof = report.proof(headline.evidence)
+        yield from terminal.heading(say("Proof") if headline.finding else say("Log lines about it"))
+        for line in (*proof.first, *proof.rest):
+            yield from quoted_line(line, proof.marked, terminal)
+
+
+def explanation(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
+    """Yield all parts of a finding."""
+    return labelled_lines(labelled_parts(finding), terminal, indent, title=finding.title)
+
+
+def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: str, *, title: str) -> Iterator[str]:
+    """Yield parts with their labels in a column; a cause alone needs no label.  What `title` quotes is not repeated."""
+    groups = [_without_quotations(group, title) for group in groups]
+    if [group.aspect for group in groups] == [Aspect.CAUSE]:
+        yield from terminal.wrapped(groups[0].text, indent)
+        return
+    labels = [one_line(terminal.say.text(group.label)) for group in groups]
+    widest = min(WIDEST_LABEL, terminal.width // 4)
+    column = max((columns(label) for label in labels if columns(label) <= widest), default=0) + 2
+    margin = indent + " " * column
+    for label, group in zip(labels, groups, strict=True):
+        lines = list(_part_lines(group, margin, terminal))
+        if columns(label) > widest or not lines:
+            yield from terminal.wrapped(label, indent, style="head")
+        else:
+            yield indent + terminal.paint(label, "head") + padded(label, column)[len(label) :] + lines.pop(0).lstrip()
+        yield from lines
+
+
+def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
+    """Return only the places of quotations that the title has in full."""
+    if not all(part.words and part.proof and part.words in title for part in group.parts):
+        return group
+    places = (part._replace(sentence=place_of(part.proof[0]), words=None, proof=()) for part in group.parts)
+    return group._replace(label=Phrase("Logged in"), parts=tuple(places))
+
+
+def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterator[str]:
+    """Yield the text under one label; each quotation and each fact has the file and line that show it."""
+    if group.aspect in _RUNNING_TEXT:
+        yield from terminal.wrapped(group.text, margin)
+        return
+    for part in group.parts:
+        lines = terminal.wrapped(quotation(part.words) if part.words else part.sentence, margin)
+        place = place_of(part.proof[0]) if part.proof else ""
+        if place and lines and columns(f"{lines[-1]}  {place}") <= terminal.width:
+            lines[-1] += "  " + terminal.paint(place, "soft")
+        elif place:
+            lines.append(margin + terminal.paint(place, "soft"))
+        yield from lines
+
+
+def quotation(words: str) -> str:
+    """Return a program's words in quotation marks."""
+    return Phrase("“{words}”", words=words)
+
+
+def place_of(line: Evidence) -> str:
+    """Return "node02/syslog:138"."""
+    return f"{one_line(line.file)}:{line.line}"
+
+
+def quoted_line(line: Evidence, marked: Sequence[str], terminal: Terminal) -> Iterator[str]:
+    """Yield a line of the proof below its file and line number, with the deciding words marked."""
+    yield f"  {terminal.paint(place_of(line), 'soft')}"
+    yield from terminal.marked(terminal.wrapped(line.text, "    "), marked)
+
+
+def story_lines(step: "StoryStep", report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield one step of the story; failures and recoveries have a sign, for readers without colours."""
+    sign = {"error": "!", "good": "+"}.get(step.severity, " ")
+    time = terminal.say.text(clock_text(step.time, common_day(report.window)))
+    text = f"{time} {sign} {terminal.say.text(step.sentence)}"
+    style = {"error": "error", "good": "notice"}.get(step.severity)
+    yield from terminal.wrapped(text, "  ", "      ", style)
+
+
+def steps(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:
+    """Yield numbered steps below the heading of their kind."""
+    for heading, found in sections(list(plan)):
+        yield from terminal.heading(terminal.say.text(heading))[not spaced :]
+        for step in found:
+            yield from step_lines(step, terminal)
+
+
+def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
+    """Yield a step; commands that follow each other with the same machine and effect have one label."""
+    yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence or '')}", "  ", COMMAND_INDENT)
+    shells = [command.shell for command in step.commands if command.shell]
+    before = ""
+    for command in step.commands:
+        label = ", ".join(map(terminal.say.text, (*_shell_mark(command, shells), *command.marks_in_line)))
+        if label and label != before:
+            style = "soft" if command.effect in (None, "reads") and not command.blanks else "warning"
+            yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)
+        yield COMMAND_INDENT + command_line(command, terminal)
+        before = label
+
+
+def _shell_mark(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]:
+    """Return that a command is for one of two cluster shells, so that nobody runs both."""
+    if command.shell is None:
+        return ()
+    if command.shell == shells[0]:
+        return (Phrase("with {shell}", shell=command.shell),)
+    return (Phrase("or with {shell}", shell=command.shell),)
+
+
+def command_line(command: StepCommand, terminal: Terminal) -> str:
+    """Return a command on one line, to be copied; with a placeholder it is a comment, which no shell runs."""
+    if not command.blanks:
+        return f"$ {one_line(command.text)}"
+    pieces = (
+        terminal.paint(f"<{piece}>", "mark") if number % 2 else one_line(f"|{piece}|")[1:-1]
+        for number, piece in enumerate(command.pieces)
+    )
+    return f"$ # {''.join(pieces)}"

@@ -1,0 +1,220 @@
+"""The whole report in a terminal, as `show --all` prints it."""
+
+import re
+from collections.abc import Iterator
+
+from ha_report.incident.model.core import InputFile
+from ha_report.translation import Phrase
+from reports.content.excerpts import shortened_story
+from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
+from reports.content.report_data import MergedEvent, Report
+from reports.summary.summary_data import FailureGroup
+from reports.terminal.finding import answer, explanation, story_lines, verdict
+from reports.terminal.style import WIDTH, Terminal, padded
+from reports.text.formatting import (
+    clock_text,
+    common_day,
+    list_text,
+    message_text,
+    operation_text,
+    result_text,
+    size_text,
+    window_text,
+)
+from reports.text.language import language_of
+from reports.timeline import terminal_plot
+
+MOST_ROWS = 20  # of each list; the page has all of them
+MORE_STEPS = ("{count} more step", "{count} more steps")
+MORE_ROWS = ("{count} more row", "{count} more rows")
+MORE_FINDINGS = ("{count} more finding", "{count} more findings")
+MORE_EVENTS = ("{count} more event", "{count} more events")
+MORE_NODES = ("{count} more node", "{count} more nodes")
+MORE_RESOURCES = ("{count} more resource", "{count} more resources")
+MORE_LANES = (MORE_NODES, MORE_RESOURCES)
+
+
+def lines(
+    report: Report,
+    *,
+    colour: bool,
+    encoding: str = "utf-8",
+    language: str = "en",
+    width: int = WIDTH,
+) -> list[str]:
+    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
+    report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
+    return [
+        *answer(report, terminal),
+        "",
+        *verdict(report, terminal),
+        *timeline(report, terminal, encoding),
+        *what_happened(report, terminal),
+        *failures(report, terminal),
+        *other_findings(report, terminal),
+        *cluster(report, terminal),
+        *inputs(report, terminal),
+    ]
+
+
+def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]:
+    """Yield the timeline, a line for each node and resource."""
+    if report.timeline is None:
+        return
+    say, names = terminal.say, terminal_plot.NAMES
+    columns = terminal.width - (WIDTH - terminal_plot.COLUMNS)
+    day = common_day(report.window)
+    begin, end = clock_text(report.timeline.begin, day), clock_text(report.timeline.end, day)
+    rows = terminal_plot.rows(report.timeline, encoding, say, columns)
+    yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
+    yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + names + columns)
+    for row in rows:
+        name = padded(terminal_plot.short(row.name), names)
+        yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
+    legend = terminal_plot.legend(rows, report.timeline, encoding, say)
+    yield from terminal.wrapped(legend, "  ", style="soft")
+    left_out = zip(terminal_plot.left_out(report.timeline), MORE_LANES, strict=True)
+    if more := [Phrase.counted(*words, number) for number, words in left_out if number]:
+        yield say("  ... and {lanes}", lanes=list_text(more))
+
+
+def with_red_signs(cells: str, terminal: Terminal) -> str:
+    """Return a line of the plot with the signs of failures in red."""
+    return re.sub(terminal_plot.FAILURE_SIGNS, lambda match: terminal.paint(match[0], "error"), cells)
+
+
+def failures(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the failed operations, repeated ones once."""
+    if not report.failure_groups:
+        return
+    title = terminal.say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
+    yield from terminal.heading(title)
+    for group in report.failure_groups[:MOST_ROWS]:
+        yield from failure_lines(group, report, terminal)
+    yield from more_entries(len(report.failure_groups), MORE_ROWS, terminal)
+
+
+def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield when what failed, then with which result."""
+    say, failed, day = terminal.say, group.first, common_day(report.window)
+    operation = operation_text(failed.operation, failed.interval_ms)
+    node = failed.node or Phrase("unknown node")
+    what = say("{resource} {operation} on {node}", resource=failed.resource, operation=operation, node=node)
+    if group.count > 1:
+        last = clock_text(group.last_time, day)
+        what = say("{failure}  {count} times, last {time}", failure=what, count=f"{group.count:,}", time=last)
+    yield from terminal.wrapped(f"{say.text(clock_text(failed.time, day))}  {what}", "  ", "    ")
+    reason = f": {say.text(list_text(list(group.exit_reasons)))}" if group.exit_reasons else ""
+    result = say.text(result_text(failed)) + reason
+    yield from terminal.wrapped(result, "    ", style="error")
+
+
+def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield title and cause of the other findings, and the titles of mere advice."""
+    say = terminal.say
+    told = (report.verdict.cause or "") if report.verdict.is_healthy else ""
+    findings = [each for each in report.other_findings if not each.claim.is_about_future and each.title not in told]
+    if findings:
+        yield from terminal.heading(say("Also found"))
+    for finding in findings[:MOST_ROWS]:
+        confidence = say("cause not known") if finding.claim.lacks_cause else say(finding.confidence)
+        title = f"{say.text(finding.title)} ({confidence})"
+        yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
+        yield from explanation(finding, terminal, "    ")
+    yield from more_entries(len(findings), MORE_FINDINGS, terminal)
+    advice = report.advice
+    if advice:
+        yield from terminal.heading(say("Configuration advice and known bugs"))
+    for finding in advice[:MOST_ROWS]:
+        yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
+    yield from more_entries(len(advice), MORE_FINDINGS, terminal)
+
+
+def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the story, or if it has no steps, the events that matter most."""
+    if not report.story:
+        yield from key_events(report, terminal)
+        return
+    yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
+    for part in shortened_story(report.story, MOST_ROWS):
+        if part.folded:
+            yield terminal.paint(f"  ... {terminal.say.counted(*MORE_STEPS, len(part.steps))}", "soft")
+        else:
+            yield from (line for step in part.steps for line in story_lines(step, report, terminal))
+
+
+def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the events that matter most."""
+    events = report.excerpt.key[-MOST_ROWS:]
+    if events:
+        yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
+    for event in events:
+        yield from event_lines(event, report, terminal)
+    yield from more_entries(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
+
+
+def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield one event, without the details for programs after "|"."""
+    row = event.row
+    time = terminal.say.text(clock_text(row.time, common_day(report.window)))
+    text = f"{time}  {row.node or '-'}  {' '.join(message_text(row.text).split())}"
+    yield from terminal.wrapped(text, "  ", "      ", None if row.severity == "notice" else row.severity)
+
+
+def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the nodes with what runs on them."""
+    say = terminal.say
+    yield from terminal.heading(say("Cluster"))
+    if not report.snapshot_known:
+        note = say("The files include no snapshot (crm_mon or CIB), so the state of nodes and resources is not known.")
+        yield from terminal.wrapped(note, "  ")
+    for card in report.cards[:MOST_ROWS]:
+        yield from terminal.wrapped(card_text(card, terminal), "  ", "    ")
+        if counts := fail_count_texts(card):
+            text = say("fail counts: {counts}", counts=list_text(counts, MOST_ROWS))
+            yield from terminal.wrapped(text, "    ", "      ", style="error")
+    if report.unplaced:
+        names = [resource.id for resource in report.unplaced]
+        yield from terminal.wrapped(
+            say("not running: {resources}", resources=list_text(names, MOST_ROWS)), "  ", "    "
+        )
+    yield from more_entries(len(report.cards), MORE_NODES, terminal)
+
+
+def card_text(card: NodeCard, terminal: Terminal) -> str:
+    """Return a node with its state and resources: "node01 (online, DC): r_ip"."""
+    state = ", ".join([card.node.state or terminal.say("state unknown"), *card.node.roles])
+    resources = list_text([resource_with_role(resource) for resource in card.resources], MOST_ROWS)
+    return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
+
+
+def inputs(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield all files, and all notes on them."""
+    say = terminal.say
+    yield from terminal.heading(say("Read"))
+    files = say.counted("{count} file", "{count} files", len(report.inputs))
+    yield from terminal.wrapped(f"{files}, {say.text(window_text(report.window))}", "  ")
+    for entry in report.inputs:
+        yield from terminal.wrapped(input_text(entry, terminal), "  ", "    ")
+    for note in report.notes:
+        yield from terminal.wrapped(say.text(note), "  ! ", "    ")
+
+
+def input_text(entry: InputFile, terminal: Terminal) -> str:
+    """Return what was read from a file: "node01/ha-log: syslog, 78 kB, 12 events"."""
+    say = terminal.say
+    if entry.skipped:
+        return say("{path}: skipped, {why}", path=entry.path, why=entry.skipped)
+    events = say.counted("{count} event", "{count} events", entry.events)
+    facts = [entry.format or say("format not known"), size_text(entry.bytes), events]
+    if entry.undecoded_count:
+        facts.append(say("{count} not understood", count=f"{entry.undecoded_count:,}"))
+    return f"{entry.path}: {', '.join(facts)}"
+
+
+def more_entries(number: int, words: tuple[str, str], terminal: Terminal, shown: int = MOST_ROWS) -> Iterator[str]:
+    """Yield how many of `number` entries are not shown."""
+    if number > shown:
+        more = Phrase.counted(*words, number - shown)
+        text = terminal.say("  ... and {more}; `ha-report analyze` writes them all", more=more)
+        yield from terminal.wrapped(text, "  ", "    ")

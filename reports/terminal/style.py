@@ -1,0 +1,87 @@
+"""How text appears in a terminal: its width, colours, language and wrapping.
+
+No control character of a log reaches the terminal; colours are added here, and only if they are wanted.
+
+A Japanese character takes two columns, and a line may end after it.  Punctuation that must not begin a line stays with the
+character before it (JIS X 4051, a part of kinsoku shori).
+"""
+
+import re
+import textwrap
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+from unicodedata import east_asian_width
+
+from reports.text.control_characters import one_line
+from reports.text.language import ENGLISH, Language
+
+WIDTH = 80
+COLOURS = {"error": "1;31", "warning": "1;33", "notice": "1;32", "head": "1", "soft": "2", "mark": "7"}
+NOT_FIRST = "、。，．：；？！）］｝」』】〉》ーぁぃぅぇぉっゃゅょァィゥェォッャュョ々"
+NOT_LAST = "（［｛「『【〈《"
+_FIRST_WIDE = "\u2e80"  # the set of all takes 4 ms to compile
+_WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
+# Compiled by the first text that needs it: so many characters take 5 ms.
+_UNIT = rf"\s+|[{NOT_LAST}]*{_WIDE}[{NOT_FIRST}]*|(?:(?!{_WIDE})\S)+[{NOT_FIRST}]*"
+
+
+class Terminal(NamedTuple):
+    """The terminal that text is written for."""
+
+    colour: bool = False
+    say: Language = ENGLISH
+    width: int = WIDTH
+
+    def paint(self, text: str, style: str | None) -> str:
+        """Return `text`, which holds no control characters, in one of COLOURS, or as it is."""
+        return f"\x1b[{COLOURS[style]}m{text}\x1b[0m" if self.colour and text and style else text
+
+    def wrapped(self, text: str, first: str = "", later: str | None = None, style: str | None = None) -> list[str]:
+        """Return a text, translated, as lines that fit the width; `first` and `later` begin them."""
+        plain = one_line(self.say.text(text))
+        lines = wrapped(plain, self.width, first, first if later is None else later)
+        return [self.paint(line, style) for line in lines]
+
+    def heading(self, title: str) -> tuple[str, str]:
+        """Return an empty line and a title."""
+        return "", self.paint(title, "head")
+
+    def marked(self, lines: Sequence[str], words: Iterable[str]) -> list[str]:
+        """Return the lines of one wrapped text with `words` highlighted, also where a line ends within them."""
+        patterns = [r"\s*".join(map(re.escape, letters)) for word in words if (letters := "".join(word.split()))]
+        if not (self.colour and patterns and lines):
+            return list(lines)
+
+        def paint(found: re.Match[str]) -> str:
+            return re.sub(r"\S(?:.*\S)?", lambda part: self.paint(part[0], "mark"), found[0])
+
+        return re.sub("|".join(patterns), paint, "\n".join(lines)).split("\n")
+
+
+def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
+    """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut."""
+    if max(text, default="") < _FIRST_WIDE or not re.search(_WIDE, text):
+        return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later, break_on_hyphens=False)
+    lines = [first]
+    for unit in _units(text, width - max(columns(first), columns(later))):
+        if columns(lines[-1]) + columns(unit.rstrip()) > width:
+            lines[-1] = lines[-1].rstrip()
+            lines.append(later)
+        lines[-1] += "" if unit.isspace() and lines[-1] in (first, later) else unit
+    return [line.rstrip() for line in lines if line.strip()]
+
+
+def _units(text: str, most: int) -> Iterator[str]:
+    """Yield the parts of a text within which no line may end."""
+    for unit in re.findall(_UNIT, text):
+        yield from (unit[at : at + most] for at in range(0, len(unit), most)) if columns(unit) > most else (unit,)
+
+
+def columns(text: str) -> int:
+    """Return how many columns of a terminal a text takes."""
+    return sum(2 if east_asian_width(letter) in "WF" else 1 for letter in text)
+
+
+def padded(text: str, width: int) -> str:
+    """Return a text with spaces behind it, so that it takes `width` columns."""
+    return text + " " * (width - columns(text))

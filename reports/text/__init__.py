@@ -1,0 +1,1 @@
+"""Formats text for all outputs: numbers, times, languages and control characters."""

@@ -1,0 +1,127 @@
+"""Formats times, sizes, intervals, results and lists, the same in every output.
+
+Texts with words in them are Phrases, which every output translates into its language.
+"""
+
+import re
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from datetime import date, datetime, timezone
+from itertools import takewhile
+from typing import Any
+
+from ha_report.incident.model.core import COMPLETE, FailedOperation, OcfRc
+from ha_report.incident.wording.phrases import listed
+from ha_report.times import SECOND, instant
+from ha_report.translation import Phrase
+
+# For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
+RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}
+UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
+TWO_DIGITS = 10
+LINES_AT_ONCE = 1000  # of a long file that are joined and written
+_MINUTE = 60 * SECOND
+
+
+def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
+    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; twice as fast as isoformat."""
+    minute, prefix = None, ""
+    for time_us in times_us:
+        if time_us is None:
+            yield ""
+            continue
+        if time_us // _MINUTE != minute:
+            minute, prefix = time_us // _MINUTE, instant(time_us).isoformat()[:17]
+        digits = str(100 * SECOND + time_us % _MINUTE)  # 1SSffffff
+        yield f"{prefix}{digits[1:3]}.{digits[3:]}+00:00"
+
+
+def each_once(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:
+    """Return the values of a column as texts; most of them repeat, so each distinct one is converted once."""
+    return map({value: convert(value) for value in set(column)}.__getitem__, column)
+
+
+def iso_time(time: datetime) -> str:
+    """Return a time in UTC: "2026-11-23T02:01:35.575000+00:00"."""
+    return time.astimezone(timezone.utc).isoformat()
+
+
+def count_text(number: int, noun: str) -> str:
+    """Return "1 file", "2,000 files"."""
+    return f"{number:,} {noun}{'' if number == 1 else 's'}"
+
+
+def list_text(items: Sequence[str], most: int = 3) -> str:
+    """Return "a", "a and b", "a, b, c and 4 more"."""
+    return listed(items, most)
+
+
+def size_text(number: int) -> str:
+    """Return bytes as "812 B", "78 kB", "1.2 GB" (decimal, as `ls --si` has it)."""
+    unit = next((unit for unit in UNITS if number >= unit[0]), (1, "B"))
+    size = number / unit[0]
+    return f"{size:.1f} {unit[1]}" if unit[0] > 1 and size < TWO_DIGITS else f"{size:.0f} {unit[1]}"
+
+
+def interval_text(interval_ms: int) -> str:
+    """Return "10 s", "1.5 s", "5 min"."""
+    minutes, rest = divmod(interval_ms, 60_000)
+    if rest or not minutes:
+        return Phrase("{count} s", count=f"{interval_ms / 1000:g}")
+    return Phrase("{count} min", count=str(minutes))
+
+
+def operation_text(operation: str, interval_ms: int | None) -> str:
+    """Return "start", "probe", "monitor every 10 s"."""
+    if interval_ms:
+        return Phrase("{operation} every {interval}", operation=operation, interval=interval_text(interval_ms))
+    return "probe" if operation == "monitor" and interval_ms == 0 else operation
+
+
+def result_text(failed: FailedOperation) -> str:
+    """Return "error (rc 1)", "Timed Out (rc 1)", "result unknown"; in the words of the cluster."""
+    status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
+    known = RC_WORDS.get(failed.rc) if failed.rc is not None else None
+    words = status or failed.rc_text or known or Phrase("result unknown")
+    return words if failed.rc is None else Phrase("{result} (rc {rc})", result=words, rc=str(failed.rc))
+
+
+def message_text(text: str) -> str:
+    """Return a message without the details for programs that Pacemaker adds after "|"."""
+    return re.split(r"\s*\|\s", text, maxsplit=1)[0].strip() if "|" in text else text.strip()
+
+
+def clock_text(time: datetime | None, day: date | None) -> str:
+    """Return "02:01:35.575"; with the date, unless it is `day`, which the reader knows."""
+    if time is None:
+        return Phrase("no time")
+    # isoformat of the bare time is ten times as fast as strftime.
+    clock = time.time().isoformat("milliseconds" if time.microsecond else "seconds")
+    return clock if time.date() == day else f"{time.date()} {clock}"
+
+
+def common_day(window: tuple[datetime | None, datetime | None]) -> date | None:
+    """Return the day of the window, None if it covers several or is unknown."""
+    begin, end = window
+    return begin.date() if begin and end and begin.date() == end.date() else None
+
+
+def window_text(window: tuple[datetime | None, datetime | None]) -> str:
+    """Return "2026-11-23 02:01:26 - 02:01:42 UTC", or "no times known"."""
+    begin, end = window
+    if begin is None or end is None:
+        return Phrase("no times known")
+    if begin.replace(microsecond=0) == end.replace(microsecond=0):
+        return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()}"
+    until = f"{end:%H:%M:%S}" if begin.date() == end.date() else f"{end:%Y-%m-%d %H:%M:%S}"
+    return f"{begin:%Y-%m-%d %H:%M:%S} – {until} {end.tzname()}"
+
+
+def common_folder(paths: Sequence[str]) -> str:
+    """Return the folder that contains all files, with "/" at its end; "" if there is none."""
+    folders = [path.split("/")[:-1] for path in paths]
+    containers = {"/".join(names[:end]) for names in folders for end in range(1, len(names) + 1)}
+    # An archive is listed with the files in it.
+    files = [names for path, names in zip(paths, folders, strict=True) if path not in containers]
+    shared = takewhile(lambda names: len(set(names)) == 1, zip(*files, strict=False))
+    folder = "".join(f"{names[0]}/" for names in shared)
+    return "" if folder == "/" else folder

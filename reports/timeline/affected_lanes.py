@@ -1,0 +1,62 @@
+"""Which lanes of the timeline show that something happened; the others are folded into one."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, dropwhile
+
+from reports.content.report_data import Lane
+
+_UP = frozenset({"online", "starting"})  # states of a node that only started
+_RUNNING = frozenset({"started", "promoted", "unpromoted"})
+LEAST_FOLDED = 3  # lanes: a fold of fewer hides more than it saves
+FEW_LANES = 12  # that need no folding where nothing happened in any
+
+
+def fold_quiet(nodes: Sequence[Lane], resources: Sequence[Lane]) -> tuple[list[Lane], list[Lane], list[Lane]]:
+    """Return the nodes and the resources that something happened to, and all others."""
+    failed_on = set(_nodes_of_failures(resources))
+    quiet = [lane for lane in nodes if is_quiet(lane) and lane.name not in failed_on]
+    quiet += [lane for lane in resources if is_quiet(lane)]
+    everything_is = len(quiet) == len(nodes) + len(resources)
+    if len(quiet) < LEAST_FOLDED or (everything_is and len(quiet) <= FEW_LANES):
+        return list(nodes), list(resources), []
+    folded = {id(lane) for lane in quiet}
+    return (
+        [lane for lane in nodes if id(lane) not in folded],
+        [lane for lane in resources if id(lane) not in folded],
+        quiet,
+    )
+
+
+def with_members(lanes: Iterable[Lane]) -> Iterator[Lane]:
+    """Yield `lanes` and all lanes that are folded into them."""
+    for lane in lanes:
+        yield lane
+        yield from with_members(lane.members)
+
+
+def number_of_resources(lanes: Iterable[Lane]) -> int:
+    """Return how many resources the lanes show; a group counts its members, and a clone of one resource is one."""
+    return sum(
+        number_of_resources(member for member in lane.members if member.kind != "instance") or int(lane.kind != "node")
+        for lane in lanes
+    )
+
+
+def _nodes_of_failures(resources: Iterable[Lane]) -> Iterator[str]:
+    marks = chain.from_iterable(lane.marks for lane in with_members(resources))
+    return (dict(mark.words).get("node", "") for mark in marks if mark.kind == "failed")
+
+
+def is_quiet(lane: Lane) -> bool:
+    """Return whether a node or resource only started, if anything, and had no problem."""
+    if lane.marks or not all(map(is_quiet, lane.members)):
+        return False
+    if lane.kind == "node":
+        return all(bar.state in _UP for bar in lane.bars)
+    if lane.kind == "clone":
+        numbers = [bar.number if bar.state in ("clone", "promoted") else 0 for bar in lane.bars]
+        return numbers == sorted(numbers) and len({bar.node for bar in lane.bars if bar.state == "promoted"}) <= 1
+    # While a group starts, a part of it runs.
+    bars = list(dropwhile(lambda bar: bar.state == "part", lane.bars))
+    places = {bar.node for bar in lane.bars}
+    return len(bars) == 1 and bars[0].state in _RUNNING and len(places) == 1
