@@ -117,10 +117,10 @@ screenshots: $(TOOLS)
 	$(BIN)/python tools/screenshots.py
 
 findings: $(TOOLS)
-	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_findings
-	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_advice
-	TZ=UTC $(BIN)/python -m tests.test_recorded_reports
-	TZ=UTC $(BIN)/python -m tests.test_recorded_outputs
+	TZ=UTC $(BIN)/python -m tests.diagnosis.cases.test_recorded_findings
+	TZ=UTC $(BIN)/python -m tests.diagnosis.advice.test_recorded_advice
+	TZ=UTC $(BIN)/python -m tests.reports.exports.test_recorded_reports
+	TZ=UTC $(BIN)/python -m tests.commands.test_recorded_outputs
 	TZ=UTC $(BIN)/python -m tests.reports.test_recorded_views
 	TZ=UTC $(BIN)/python -m tests.parsers.test_recorded_documents
 	$(BIN)/python -m tests.placement.test_recorded_answers
@@ -129,7 +129,7 @@ system-packages:
 	.ci/system-packages
 
 mutants: $(TOOLS)
-	$(BIN)/python -m tests.mutants $(ARGS)
+	$(BIN)/python -m tests.mutation.mutants $(ARGS)
 
 truth: RUNS ?= build/truth
 truth: $(TOOLS)

@@ -24,7 +24,7 @@ from reports.content.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above
 from tests.reports.incidents import START, crowded, event, incident  # noqa: E402 -- as above
-from tests.reports.long_incidents import months  # noqa: E402 -- as above
+from tests.reports.timeline.long_incidents import months  # noqa: E402 -- as above
 
 MEGABYTE = 1_000_000
 ROUNDS = 3  # the best of them counts: a busy machine says nothing of the program

@@ -24,8 +24,8 @@ from typing import NamedTuple
 import hypothesis
 import pytest
 
-ROOT = Path(__file__).resolve().parent.parent
-SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
+from tests.support.paths import ROOT, SHARED
+
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat"]  # for the nodes with systemd

@@ -18,6 +18,7 @@ from ha_report.commands.main import main
 from ha_report.commands.mcp import PACKAGES
 from ha_report.incident.incident import ALL_TIMES
 from tests.assistant.client import PROGRAM, served
+from tests.support.paths import ROOT
 
 NIC = Path(demo.__file__).with_name("nic")
 CERTIFICATE = "-----BEGIN CERTIFICATE-----\nd3d3\nLmFj\nbWUu\n-----END CERTIFICATE-----\n"
@@ -80,9 +81,7 @@ def test_without_the_extra_it_says_how_to_install_it(monkeypatch):
 
 
 def test_the_packages_are_those_of_the_extra():
-    project = pytest.importorskip("tomllib").loads((Path(__file__).parents[2] / "pyproject.toml").read_text())[
-        "project"
-    ]
+    project = pytest.importorskip("tomllib").loads((ROOT / "pyproject.toml").read_text())["project"]
     assert [package.partition(";")[0] for package in project["optional-dependencies"]["mcp"]] == list(PACKAGES)
 
 

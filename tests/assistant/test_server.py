@@ -12,9 +12,9 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
-from tests.archives import link, member, tar_of
 from tests.assistant.client import data_in, served
 from tests.safety import seeded
+from tests.support.archives import link, member, tar_of
 
 pytestmark = pytest.mark.xdist_group("assistant")
 

@@ -4,7 +4,6 @@ import json
 import re
 import subprocess
 import sys
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -13,8 +12,8 @@ from click.testing import CliRunner
 from ha_report.audit.audit import _ALSO_REHEARSED, names_of_checks
 from ha_report.commands.main import main
 from tests.audit.clusters import APP, audited, ban, bundle, cib, device, running, service
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 DEMO = ROOT / "ha_report/demo/nic"
 SCHEMA = json.loads((ROOT / "docs/audit.schema.json").read_text())
 BANNED = cib(constraints=ban("node02", name="cli-ban-app-on-node02"))

@@ -17,7 +17,7 @@ import pytest
 from collectors import fence_trial
 from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left_out, runs_a_program
 from collectors.node.ssh import Access
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 DUMMY = Path("/usr/sbin/fence_dummy")
 FENCER = Path("/usr/lib/pacemaker/pacemaker-fenced")

@@ -8,9 +8,9 @@ import subprocess
 import pytest
 
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, results_of
-from tests.checks import cases_of_cluster as cluster
-from tests.checks import cases_of_services as services
-from tests.checks.healthy import cib, edit, incident_with
+from tests.diagnosis.checks import cases_of_cluster as cluster
+from tests.diagnosis.checks import cases_of_services as services
+from tests.diagnosis.checks.healthy import cib, edit, incident_with
 
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 NO_MONITORS = [edit("cib.xml", f'<op id="{name}-monitor" name="monitor" interval="10s"', f'<op id="{name}-start" name="start" interval="0"') for name in ("vip", "web")]  # fmt: skip

@@ -1,7 +1,6 @@
 """Where services go after the loss of a node or the failure of a resource, and why not."""
 
 import runpy
-from pathlib import Path
 
 import pytest
 
@@ -22,8 +21,9 @@ from tests.audit.clusters import (
     told,
 )
 from tests.placement.cibs import OFFLINE, ONLINE, settings, started, state
+from tests.support.paths import ROOT
 
-BENCHMARKS = Path(__file__).resolve().parents[2] / "benchmarks"
+BENCHMARKS = ROOT / "benchmarks"
 WITH_APP = '<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/>'
 WEB_AND_APP = {"resources": APP + service("web"), "states": [running("app", "web")]}
 GROUP = f'<group id="g">{service("ip")}{service("fs")}{service("db")}</group>'

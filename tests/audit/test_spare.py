@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.results.audit import Start
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
-from tests.rules.two_nodes import mounts
+from tests.diagnosis.investigation.two_nodes import mounts
 
 UNIT = service(agent="shop", server="ledger:5432").replace('class="ocf" provider="heartbeat"', 'class="systemd"')
 GROUP = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{service("ip", "IPaddr2", ip="192.0.2.50")}{UNIT}</group>'

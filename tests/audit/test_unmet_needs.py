@@ -6,7 +6,6 @@ of benchmarks/incidents/rounds/spare have units.  The healthy spare has its own 
 
 import re
 import tarfile
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -15,8 +14,9 @@ from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.commands.main import main
 from ha_report.reading import read_incident
 from tests.audit.clusters import told
+from tests.support.paths import ROOT
 
-BUNDLES = Path(__file__).parents[1] / "data/needs"
+BUNDLES = ROOT / "tests/data/needs"
 HOME, SPARE = "node01/needs.txt", "node02/needs.txt"
 
 

@@ -3,7 +3,6 @@
 axe-core comes with the package selenium-axe-python, of which nothing else is used.
 """
 
-from importlib.resources import files
 from itertools import pairwise
 
 import pytest
@@ -11,16 +10,10 @@ from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
-from tests.browser.conftest import found, media, opened, resized, seen
+from tests.browser.axe import AXE, RUN
+from tests.browser.pages import found, media, opened, resized, seen
 
 pytestmark = pytest.mark.browser
-AXE = (files("selenium_axe_python") / "axe-core" / "axe.min.js").read_text()
-# Of rows and lanes that are all made alike, the first stand for the hundreds.
-RUN = """
-const alike = ['tbody tr:nth-child(n+16)', '.lane:nth-child(n+9)', '.story > li:nth-child(n+16)'];
-axe.run({exclude: alike.filter((it) => document.querySelector(it))}, {resultTypes: ['violations']}).then(({violations}) => arguments[0](violations.flatMap(
-  ({id, impact, nodes}) => nodes.map(({html, failureSummary}) => [id, impact, html, failureSummary]))));
-"""
 NAMES = ["demo nic", "demo nic, ja", "demo heartbeat", "nothing known", "32 nodes"]
 # Where the focus is, and whether a reader sees that: in the order of the document, on the screen, with an outline.
 FOCUS = """

@@ -5,8 +5,8 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
-from tests.browser.conftest import found, lines, opened, seen
-from tests.browser.test_tables import choose, counted, search
+from tests.browser.pages import found, lines, opened, seen
+from tests.browser.table_filters import choose, counted, search
 
 pytestmark = pytest.mark.browser
 

@@ -6,7 +6,7 @@ from selenium.webdriver.common.by import By
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_incident
-from tests.browser.conftest import found, lines, opened, page_of, screen, seen
+from tests.browser.pages import found, lines, opened, page_of, screen, seen
 
 pytestmark = pytest.mark.browser
 CIB = """<cib validate-with="pacemaker-3.0" have-quorum="1" dc-uuid="1" epoch="1" num_updates="0" admin_epoch="0"><configuration>

@@ -3,11 +3,11 @@
 import pytest
 from selenium.webdriver.common.keys import Keys
 
-from tests.browser.conftest import found, media, on_paper, opened, page_of, seen, texts
-from tests.browser.test_accessibility import AXE, RUN
-from tests.browser.test_take_away import CATCH, file_next_to
+from tests.browser.axe import AXE, RUN
+from tests.browser.copies import CATCH, file_next_to
+from tests.browser.pages import found, media, on_paper, opened, page_of, seen, texts
 from tests.reports.incidents import NO_ROUTE, nic_none
-from tests.reports.test_chapter_tabs import WEB
+from tests.reports.samples import WEB
 
 pytestmark = pytest.mark.browser
 HEADLINES = "#verdict :is(h1, .headline)"

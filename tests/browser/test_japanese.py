@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.browser.conftest import SEEN, found, opened, resized, texts
+from tests.browser.pages import SEEN, found, opened, resized, texts
 
 pytestmark = pytest.mark.browser
 JAPANESE = re.compile("[぀-ヿ一-鿿]")

@@ -6,8 +6,8 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
 from reports.html.page import LONGEST_STORY, SCRIPTS
-from tests.browser.conftest import found, lines, media, opened, resized, screen, seen
-from tests.reports.conftest import SAMPLES
+from tests.browser.pages import found, lines, media, opened, resized, screen, seen
+from tests.reports.samples import SAMPLES
 
 pytestmark = pytest.mark.browser
 CONTRAST = (Path(__file__).parent / "contrast.js").read_text()

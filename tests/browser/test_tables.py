@@ -3,33 +3,18 @@
 import pytest
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
-from selenium.webdriver.support.ui import Select, WebDriverWait
+from selenium.webdriver.support.ui import WebDriverWait
 
-from tests.browser.conftest import found, lines, opened, resized, seen, unfold
+from tests.browser.pages import found, lines, opened, resized, seen, unfold
+from tests.browser.table_filters import choose, counted, search
 
 pytestmark = pytest.mark.browser
 SPAN = "document.dispatchEvent(new CustomEvent('ha-report:span', {{ detail: {{ from: {0}, to: {1} }} }}))"
 BEGIN_MS = 1_795_399_260_000
 
 
-def choose(browser, table, field, value):
-    selector = f".filters[data-for={table}] [data-filter={field}]"
-    Select(browser.find_element(By.CSS_SELECTOR, selector)).select_by_value(value)
-
-
-def counted(browser, table):
-    [output] = found(browser, f".filters[data-for={table}] output")
-    return output.text
-
-
 def rows(browser, table):
     return [row.text for row in seen(browser, f"#{table} tbody tr")]
-
-
-def search(browser, table, words):
-    field = browser.find_element(By.CSS_SELECTOR, f".filters[data-for={table}] [data-filter=text]")
-    field.send_keys(Keys.CONTROL, "a", Keys.DELETE)
-    field.send_keys(words)
 
 
 def test_only_what_matters_is_shown_until_all_is_asked_for(browser, pages):

@@ -11,10 +11,10 @@ from selenium.webdriver.support.ui import Select
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.wording.phrases import clock
 from ha_report.translation import Phrase
-from tests.browser.conftest import found, opened, page_of, seen, texts
+from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
-from tests.rules.incidents import incident_of
+from tests.support.incidents import incident_of
 
 pytestmark = pytest.mark.browser
 TOKYO = timezone(timedelta(hours=9))

@@ -6,7 +6,7 @@ from itertools import pairwise
 import pytest
 from selenium.webdriver.common.by import By
 
-from tests.browser.conftest import media, resized
+from tests.browser.pages import media, resized
 from tests.browser.timelines import MADE, found, opened, press, settled, view
 
 pytestmark = pytest.mark.browser

@@ -5,7 +5,7 @@ from selenium.webdriver.common.by import By
 
 from tests.reports import incidents
 from tests.reports.incidents import HOSTILE, NO_ROUTE, event, incident, result
-from tests.reports.long_incidents import months
+from tests.reports.timeline.long_incidents import months
 
 
 def hostile():

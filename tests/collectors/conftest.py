@@ -1,9 +1,9 @@
 """What tests of collecting share: a fake ssh, first on the path, for nodes that answer and nodes that fail; an archive unpacked."""
 
-import json
 import os
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
@@ -16,15 +16,9 @@ from collectors.node import ssh, stream
 from collectors.node.receive import Pieces
 from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.commands.collect import collect as collect_command
-from tests.archives import member
-from tests.long_cases import first_is_quick
-
-ROOT = Path(__file__).resolve().parents[2]
-LOG = b"".join(b"Nov 23 02:01:%02d node02 crmd: [%d]: info: line\n" % (n % 60, n) for n in range(2000))
-COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
-
-SHELLS = {"dash": ["dash"], "busybox ash": ["busybox", "ash"], "bash --posix": ["bash", "--posix"]}
-ALL_SHELLS = first_is_quick(SHELLS)
+from tests.collectors.collecting import COLLECT, nothing_is_left, start, statuses
+from tests.collectors.node.fake_node import OpenNode
+from tests.support.paths import ROOT
 
 # Runs what ssh would run, here; the node's name says how it fares.
 FAKE_SSH = """#!/bin/sh
@@ -112,43 +106,6 @@ def env(tmp_path):
     return os.environ | {"HA_REPORT_TEST": f"{os.getpid()}-{time.monotonic_ns()}", "TMPDIR": str(tmp_path / "work")}
 
 
-def left_of(env):
-    """Return the processes that inherited `env`."""
-    mark = f"HA_REPORT_TEST={env['HA_REPORT_TEST']}".encode()
-    found = []
-    for path in Path("/proc").glob("[0-9]*/environ"):
-        try:
-            if mark in path.read_bytes():
-                found.append((path.parent / "cmdline").read_bytes())
-        except OSError:
-            continue  # it has just ended
-    return found
-
-
-def start(shell, text, env):
-    process = subprocess.Popen(
-        [*shell, "-s"],
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        env=env,
-        start_new_session=True,
-    )
-    process.stdin.write(text.encode())
-    process.stdin.flush()
-    return process
-
-
-def nothing_is_left(env, within_s=120):
-    """Say whether all ended; what was killed a moment ago may need a moment to go."""
-    deadline = time.monotonic() + within_s
-    while left := left_of(env) + list(Path(env["TMPDIR"]).iterdir()):
-        if time.monotonic() > deadline:
-            return False
-        time.sleep(0.05)
-    return not left
-
-
 @pytest.fixture
 def run(env):
     """Return a function that gives what came, by kind and name, and how long it took."""
@@ -183,19 +140,6 @@ def take(shell, text, env, times):
     return came, time.monotonic() - begin
 
 
-def statuses(came):
-    lines = [line.split() for (kind, _), text in came.items() if kind == "status" for line in text.splitlines()]
-    return {name: status for name, status, *_ in lines}
-
-
-def manifest_of(folder):
-    return json.loads((folder / "manifest.json").read_text())
-
-
-def nodes_of(folder):
-    return {node["name"]: node for node in manifest_of(folder)["nodes"]}
-
-
 @pytest.fixture
 def log(tmp_path):
     """Return a log with a failed start, just written."""
@@ -222,14 +166,10 @@ def unpacked(tmp_path):
     return run
 
 
-def files_below(root):
-    return sorted(str(path.relative_to(root)) for path in root.rglob("*") if not path.is_dir())
-
-
-def sparse(name, apparent_bytes):
-    """A file that is all hole, as GNU tar 1.0 sparse members tell it."""
-    headers = {"GNU.sparse.major": "1", "GNU.sparse.minor": "0", "GNU.sparse.name": name}
-    headers["GNU.sparse.realsize"] = str(apparent_bytes)
-    return member(
-        "GNUSparseFile.0/" + name, f"1\n{apparent_bytes}\n0\n".encode().ljust(512, b"\0"), pax_headers=headers
-    )
+@pytest.fixture
+def node():
+    mask = os.umask(0o022)
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder).chmod(0o755)
+        yield OpenNode(Path(folder))
+    os.umask(mask)

@@ -11,8 +11,8 @@ from collectors.archives.pack import pack, pack_folder
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.files.compression import compression_of
-from tests.archives import member, tar_of
-from tests.collectors.conftest import files_below
+from tests.collectors.collecting import files_below
+from tests.support.archives import member, tar_of
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 

@@ -7,7 +7,7 @@ import tarfile
 
 import pytest
 
-from tests.collectors.conftest import manifest_of, nodes_of
+from tests.collectors.collecting import manifest_of, nodes_of
 
 
 def test_bundle_report_and_archive_come_from_all_nodes(collect, log):

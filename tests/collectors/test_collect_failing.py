@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.collectors.conftest import COLLECT, ROOT, nodes_of
+from tests.collectors.collecting import COLLECT, nodes_of
+from tests.collectors.conftest import ROOT
 
 pytestmark = pytest.mark.long
 FAILURES = {

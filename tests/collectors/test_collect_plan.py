@@ -17,7 +17,7 @@ from ha_report.commands.collect_job import fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
-from tests.collectors.conftest import files_below
+from tests.collectors.collecting import files_below
 
 NOW = datetime(2020, 11, 23, tzinfo=timezone.utc)
 NO_SSH = "./no-ssh"

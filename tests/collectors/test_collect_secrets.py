@@ -14,7 +14,8 @@ from pathlib import Path
 import pytest
 
 from ha_report.files.compression import opened
-from tests.collectors.conftest import COLLECT, ROOT, manifest_of, nodes_of
+from tests.collectors.collecting import COLLECT, manifest_of, nodes_of
+from tests.collectors.conftest import ROOT
 
 pytestmark = pytest.mark.long
 

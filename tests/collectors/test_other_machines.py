@@ -1,7 +1,7 @@
 """Remote and guest nodes are gathered; a quorum server and booth's peers are offered."""
 
 from collectors import other_machines
-from tests.collectors.conftest import nodes_of
+from tests.collectors.collecting import nodes_of
 
 REMOTE = 'class="ocf" provider="pacemaker" type="remote"'
 CIB = f"""<cib><nodes><node id="1" uname="node01"/></nodes><resources>

@@ -12,7 +12,7 @@ from collectors.node.ssh import Access
 from collectors.node.stream import Arrival
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
-from tests.collectors.conftest import files_below
+from tests.collectors.collecting import files_below
 
 
 @pytest.fixture

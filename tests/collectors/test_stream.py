@@ -9,7 +9,7 @@ import pytest
 
 from collectors.node import stream
 from collectors.node.stream import StreamLimits
-from tests.archives import link, member, tar_of
+from tests.support.archives import link, member, tar_of
 
 FIRST_LINE = b"ha-report-stream 1 none 1795399295.25 node01 0\n"
 HOSTS = member("out/hosts", b"127.0.0.1 localhost\n")

@@ -12,11 +12,8 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
+from tests.commands.sample_log import FAILED_START
 
-FAILED_START = (
-    "Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
-    " node02: error ([findif] failed) | CIB update 15, graph action confirmed; call=6 key=r_ip_start_0 rc=1\n"
-)
 CRM_MON = """\
 Stack: corosync
 Current DC: node01 (version 1.1.18-2b07d5c5a9) - partition with quorum

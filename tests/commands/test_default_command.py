@@ -4,7 +4,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from tests.commands.test_cli import FAILED_START
+from tests.commands.sample_log import FAILED_START
 
 
 def run(*arguments):

@@ -2,7 +2,6 @@
 
 import json
 import subprocess
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -12,9 +11,10 @@ from ha_report import demo
 from ha_report.commands.main import main
 from reports.exports.nagios_and_prometheus import Gauge, PluginStatus, exposition, plugin_line
 from tests.audit.clusters import ban, bundle, cib
-from tests.reports.schema import closed
+from tests.reports.exports.schema import closed
+from tests.support.paths import ROOT
 
-SCHEMA = closed((Path(__file__).parents[2] / "docs/verdict.schema.json").read_text())
+SCHEMA = closed((ROOT / "docs/verdict.schema.json").read_text())
 STATUS = """Stack: corosync
 Current DC: red - partition with quorum
 Last updated: Mon Nov 23 02:30:00 2026

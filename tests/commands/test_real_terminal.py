@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 import pytest
 
 from ha_report import demo
-from tests.commands.test_cli import FAILED_START
+from tests.commands.sample_log import FAILED_START
 
 pytestmark = pytest.mark.long
 COLOUR = re.compile(r"\x1b\[[\d;]*m")

@@ -11,7 +11,7 @@ import pytest
 
 from ha_report import __version__, demo
 from ha_report.commands.main import COMMANDS, main
-from tests.long_cases import first_is_quick
+from tests.support.long_cases import first_is_quick
 
 HEAVY = {"pandas", "numpy", "pyarrow", "duckdb", "dask", "distributed", "fsspec"}
 

@@ -15,8 +15,8 @@ from ha_report.diagnosis.trace import trace_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.knowledge.base import daemon_symptoms, links
-from tests.growth import grows_evenly
-from tests.rules.incidents import DATA, copied, incident_of
+from tests.support.growth import grows_evenly
+from tests.support.incidents import DATA, copied, incident_of
 
 NOON = datetime(2026, 11, 23, 12, tzinfo=timezone.utc)
 PLAIN = Finding("start-failed", "error", "likely", "a title", "a cause", resource="r_db", node="node01", time=NOON)

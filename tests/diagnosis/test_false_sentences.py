@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
-from tests.rules.incidents import diagnosed
+from tests.support.incidents import diagnosed
 
 pytestmark = [pytest.mark.long, pytest.mark.field]
 

@@ -7,11 +7,11 @@ from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_incident
 from reports.exports.nagios_and_prometheus import PluginStatus, status_of
 from reports.summary.build_summary import build_summary
+from tests.diagnosis.attribute_rules import agent, below, everywhere, measured, rule
 from tests.placement.cibs import (
     APP,
     FENCE_DEVICE,
     LOST,
-    NODES,
     OFFLINE,
     ONLINE,
     cib,
@@ -29,30 +29,6 @@ EXPIRED = '<date_expression id="d" operation="gt" start="2020-01-01"/>'
 MAJORITY_LOST = (
     "2026-11-23T11:59:00+00:00 node01 boothd-site[5]: warning: site (Lead/3/0): lost majority (revoking locally)\n"
 )
-
-
-def rule(condition, score="-INFINITY"):
-    return f'<rsc_location id="guard" rsc="app"><rule id="r" score="{score}" boolean-op="or">{condition}</rule></rsc_location>'
-
-
-def below(name, least=1):
-    unset = f'<expression id="u" attribute="{name}" operation="not_defined"/>'
-    return rule(f'{unset}<expression id="e" attribute="{name}" operation="lt" value="{least}"/>')
-
-
-def agent(kind, meta="", **parameters):
-    inner = primitive("probe", settings(parameters, "instance_attributes")).replace("Dummy", kind)
-    return f'{APP}<clone id="probes">{meta}{inner}</clone>'
-
-
-def everywhere(*histories, **attributes):
-    return [state(node, ONLINE, *histories, **attributes) for node in NODES]
-
-
-def measured(kind, constraint, attributes, **parameters):
-    states = everywhere(started("probe").replace("Dummy", kind), **attributes)
-    resources = agent(kind, settings({"allow_unhealthy_nodes": "true"}), **parameters)
-    return cib(resources, constraint, states, node_health_strategy="migrate-on-red")
 
 
 def with_ticket(attributes):

@@ -1,22 +1,10 @@
-import runpy
 import threading
-from datetime import date
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-DEMO = ROOT / "ha_report/demo/nic"
-BENCH = runpy.run_path(str(ROOT / "benchmarks/fleet.py"))
-
-
-def bundle_in(folder, name, cluster="shop", day=date(2026, 10, 5), nodes=("shop1", "shop2"), capture=DEMO):
-    """Write a bundle of the sample incident, for a cluster of its own."""
-    dest = folder / name
-    BENCH["bundle_of"](capture, dest, cluster, {"node01": nodes[0], "node02": nodes[1]}, day)
-    return dest
+from tests.fleet.small_bundles import bundle_in
 
 
 @pytest.fixture

@@ -1,5 +1,10 @@
 """Bundles of a few lines, which are analysed in no time."""
 
+import runpy
+from datetime import date
+
+from tests.support.paths import ROOT
+
 RESULT = (
     "2026-10-05T{time}+00:00 {node} pacemaker-controld[96]: notice: Result of {operation} operation for {resource} on"
     " {node}: {result} | call={call} key={resource}_{operation}_0 rc={rc}\n"
@@ -18,3 +23,14 @@ def small_bundle(folder, *lines):
     folder.mkdir(parents=True)
     (folder / "pacemaker.log").write_text("".join(lines))
     return folder
+
+
+DEMO = ROOT / "ha_report/demo/nic"
+BENCH = runpy.run_path(str(ROOT / "benchmarks/fleet.py"))
+
+
+def bundle_in(folder, name, cluster="shop", day=date(2026, 10, 5), nodes=("shop1", "shop2"), capture=DEMO):
+    """Write a bundle of the sample incident, for a cluster of its own."""
+    dest = folder / name
+    BENCH["bundle_of"](capture, dest, cluster, {"node01": nodes[0], "node02": nodes[1]}, day)
+    return dest

@@ -1,12 +1,11 @@
 """docs/fleet.md explains each question."""
 
-from pathlib import Path
-
 import pytest
 
 from ha_report.fleet.query import ready_queries
+from tests.support.paths import ROOT
 
-PAGE = (Path(__file__).resolve().parent.parent.parent / "docs/fleet.md").read_text()
+PAGE = (ROOT / "docs/fleet.md").read_text()
 
 
 @pytest.mark.parametrize("name", ready_queries())

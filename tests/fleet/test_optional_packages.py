@@ -3,19 +3,18 @@
 import shlex
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 from ha_report.fleet import optional_packages
 from ha_report.fleet.optional_packages import PACKAGES, MissingExtra, extra, missing, require
+from tests.support.paths import ROOT
 
 if sys.version_info >= (3, 11):
     import tomllib
 else:
     import tomli as tomllib
 
-ROOT = Path(__file__).resolve().parents[2]
 ASK = "import sys; sys.prefix = {!r}; from ha_report.fleet.optional_packages import missing; print(missing('duckdb').message)"
 
 

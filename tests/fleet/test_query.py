@@ -4,7 +4,6 @@ import json
 import runpy
 import shutil
 from datetime import date, datetime, timezone
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -15,6 +14,8 @@ from ha_report.fleet.answer_formats import format_answer
 from ha_report.fleet.query import Filters, QueryResult, open_index, ready_queries
 from ha_report.fleet.tables import TABLES
 from tests.fleet.indexing import ask, index, sql
+from tests.fleet.querying import query
+from tests.support.paths import ROOT
 
 
 @pytest.fixture(scope="module")
@@ -34,15 +35,8 @@ def made(tmp_path_factory):
     return folder
 
 
-ROOT = Path(__file__).resolve().parent.parent.parent
 DEMO = ROOT / "ha_report/demo/nic"
 BENCH = runpy.run_path(str(ROOT / "benchmarks/fleet.py"))
-
-
-def query(*arguments):
-    done = CliRunner().invoke(main, ["fleet", "query", *map(str, arguments)])
-    assert done.exit_code == 0, done.output
-    return done.stdout
 
 
 def test_top_causes_count_clusters_and_times(made):

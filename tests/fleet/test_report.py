@@ -5,9 +5,9 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from tests.fleet.conftest import bundle_in
 from tests.fleet.indexing import index
-from tests.reports.parsed_page import Page
+from tests.fleet.small_bundles import bundle_in
+from tests.reports.html.parsed_page import Page
 
 pytestmark = pytest.mark.long
 HOSTILE = "<img src=x onerror=alert(1)>\"'&\u202e"

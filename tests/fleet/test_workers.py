@@ -8,7 +8,6 @@ import subprocess
 import sys
 import time
 from datetime import date
-from pathlib import Path
 
 import pytest
 
@@ -21,10 +20,10 @@ from ha_report.fleet.index import opened_for_writing
 from ha_report.fleet.query import ready_queries
 from ha_report.fleet.workers import batch_size
 from tests.fleet.indexing import files_of, index, sql
-from tests.fleet.test_query import query
+from tests.fleet.querying import query
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.long
-ROOT = Path(__file__).resolve().parent.parent.parent
 ENVIRONMENT = os.environ | {"PYTHONPATH": str(ROOT)}
 BUNDLES = 12
 
@@ -180,7 +179,7 @@ DEADLY = """
 import dask
 from ha_report.fleet import workers
 from ha_report.fleet.bundle_analysis import Task
-from tests.fleet.deadly import analyse
+from tests.fleet.dying_worker import analyse
 
 workers.analyse = analyse
 dask.config.set({{"distributed.scheduler.allowed-failures": 1}})  # less to wait for

@@ -3,7 +3,7 @@ from itertools import count
 
 import pytest
 
-from tests.rules.incidents import incident_of, set_date
+from tests.support.incidents import incident_of, set_date
 
 
 @pytest.fixture

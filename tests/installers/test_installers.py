@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.paths import ROOT
+
 pytestmark = pytest.mark.long
 
-ROOT = Path(__file__).resolve().parents[2]
 PYTHON = Path(sys.base_exec_prefix, "bin")  # without the packages of this environment
 # Registries and certificates that the user has set count in a clean environment, too.
 FOR_PIP = {name: value for name, value in os.environ.items() if name.startswith("PIP_") or name.endswith("_CERT_FILE")}

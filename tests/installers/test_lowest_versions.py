@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ha_report.fleet.query import ready_queries
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.long
 OLDEST = re.search(r'requires-python = ">=([\d.]+)"', (ROOT / "pyproject.toml").read_text())[1]

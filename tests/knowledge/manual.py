@@ -5,7 +5,7 @@ import re
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs/knowledge.md").read_text()
 LOG, AGENT, SESSION, DAEMON, CANDIDATES = re.findall(r"^```\w+\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)

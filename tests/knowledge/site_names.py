@@ -5,15 +5,15 @@ At a release, `python -m tests.knowledge.site_names` adds the new ones to tests/
 
 import json
 import re
-from pathlib import Path
 
 from ha_report import knowledge_check
 from ha_report.knowledge import model, schema, symptom_file
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.toml_files import shared_candidates
 from parsers.logs.message_matching import pattern_table
+from tests.support.paths import ROOT
 
-RELEASED = Path(__file__).parents[1] / "data/released_names.txt"
+RELEASED = ROOT / "tests/data/released_names.txt"
 HEAD = "# What a site's file could name in a release; see tests/knowledge/site_names.py.  No line is ever removed.\n"
 
 

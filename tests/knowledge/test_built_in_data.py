@@ -13,7 +13,7 @@ from ha_report.files.safe_regex import always_has
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.index import INDEX, index_text
 from ha_report.knowledge.model import Advice, Effect
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 
 def test_the_index_is_current():

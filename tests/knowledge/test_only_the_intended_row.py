@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from parsers.logs.line_headers import LineReader
 from tests.knowledge import installed_messages
-from tests.rules.incidents import SYMPTOMS
+from tests.support.incidents import SYMPTOMS
 
 ERRORS = ("No such file or directory", "Permission denied", "No such process", "Invalid argument")
 

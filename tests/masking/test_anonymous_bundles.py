@@ -13,9 +13,9 @@ import pytest
 from collectors.redaction.clean_bundle import RECORD
 from collectors.redaction.common_words import SYSTEM_USERS
 from collectors.redaction.settings.keywords import is_listed
-from tests.conftest import SHARED
-from tests.masking.test_masked_outputs import run
-from tests.rules.incidents import diagnosed
+from tests.masking.outputs import run
+from tests.support.incidents import diagnosed
+from tests.support.paths import SHARED
 
 BUNDLES = sorted({*SHARED.glob("field/*/*/in/bundle*.tar.xz"), *SHARED.glob("field/audit/*/in/*.tar.xz")})
 # The finding rests on two addresses that differ in one digit, which their pseudonyms do not.

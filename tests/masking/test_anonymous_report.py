@@ -9,7 +9,8 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
-from tests.masking.test_masked_outputs import CIB, HEAD, files_in
+from tests.masking.outputs import files_in
+from tests.masking.secret_cib import CIB, HEAD
 
 REAL = re.compile(r"(?i)kyoto|osaka|acme|tanaka|172\.20\.7\.9|Qv7")
 

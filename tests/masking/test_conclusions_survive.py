@@ -13,9 +13,9 @@ from click.testing import CliRunner
 from collectors.redaction.clean_bundle import RECORD
 from ha_report.commands.main import main
 from ha_report.errors import UserError
-from tests.conftest import SHARED
-from tests.rules.incidents import copied, diagnosed, set_date
-from tests.rules.small_cases import NAMES, folder_of
+from tests.support.incidents import copied, diagnosed, set_date
+from tests.support.paths import SHARED
+from tests.support.small_cases import NAMES, folder_of
 
 SAMPLE = 120
 FIELD = sorted(SHARED.glob("field/*/*/in"))

@@ -6,7 +6,7 @@ import pytest
 
 from parsers import documents
 from parsers.documents import LONGEST, read_document
-from tests.growth import grows_evenly
+from tests.support.growth import grows_evenly
 
 SNAPSHOT = """\
 Stack: corosync

@@ -12,7 +12,7 @@ from ha_report.incident.model.core import Evidence
 from parsers.file_kinds import OWN_REPORT, recognise_file
 from parsers.read import ReadOptions, read
 from parsers.source_files import FoundFile
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 UTC = timezone.utc
 WRITTEN = datetime(2024, 11, 24, tzinfo=UTC)

@@ -7,14 +7,14 @@ tests/data/documents is recorded without further ado.
 import re
 import sys
 import textwrap
-from pathlib import Path
 
 import pytest
 
 from ha_report.reading import read_incident
-from tests.test_recorded_reports import fields_of, plain
+from tests.support.paths import ROOT
+from tests.support.plain_values import fields_of, plain
 
-DATA = Path(__file__).resolve().parent.parent / "data"
+DATA = ROOT / "tests/data"
 RECORDED = DATA / "documents.txt"
 WIDTH = 140
 DOCUMENTS = """

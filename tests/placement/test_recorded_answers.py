@@ -4,21 +4,21 @@
 """
 
 import sys
-from pathlib import Path
 
 import pytest
 
 from ha_report.diagnosis.why.remedies import remedies
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.reasons.explain import Explainer
+from tests.diagnosis.advice.clusters import incident_with
 from tests.placement.cibs import situation
+from tests.placement.reason_cibs import REASONS
 from tests.placement.situations import NODE_STATES, RESULTS, SITUATIONS
-from tests.placement.test_reasons import REASONS
-from tests.rules.clusters import incident_with
+from tests.support.paths import ROOT
 
 TABLES = {"what the result of an operation means": RESULTS, "what the state of a node means": NODE_STATES}
 REMEDIES = "what changes each kind of reason"
-RECORDED = Path(__file__).resolve().parent.parent / "data" / "answers.txt"
+RECORDED = ROOT / "tests/data/answers.txt"
 
 
 def chain(reason):

@@ -2,7 +2,6 @@
 
 import bz2
 import json
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -11,8 +10,8 @@ from ha_report import demo
 from ha_report.commands.main import main
 from tests.placement.cibs import ONLINE, cib, operation, primitive, started, state
 from tests.placement.elements import ran
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 NOON = 1795435200  # 2026-11-23 12:00:00 UTC
 BAN = '<rsc_location id="cli-ban-app-on-node01" rsc="app" node="node01" score="-INFINITY"/>'
 RUNNING = state("node01", ONLINE, started("app"))

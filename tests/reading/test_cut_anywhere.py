@@ -14,10 +14,10 @@ from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.model.core import base_name
 from reports.summary.state_lines import calm_parts
-from tests.diagnosis.test_unrelated_lines import FIELD, folder_of
-from tests.known_failures import listed_in, marks_for
-from tests.rules import small_cases
-from tests.rules.incidents import incident_of, set_date
+from tests.support import small_cases
+from tests.support.all_cases import FIELD, folder_of
+from tests.support.incidents import incident_of, set_date
+from tests.support.known_failures import listed_in, marks_for
 
 SHARE = 1 if os.environ.get("HA_REPORT_ALL_CASES") else 0.08  # of the cases
 CUTS = 3  # of each case

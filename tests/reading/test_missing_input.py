@@ -3,24 +3,20 @@
 import gzip
 import hashlib
 import io
-import json
 import lzma
 import shutil
 import zipfile
 
 import pytest
-from click.testing import CliRunner
 
 from collectors.archives.limits import UnpackLimits
 from ha_report import sources
-from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.reading import read_incident
 from parsers.network.reader import is_cut
-from tests.archives import member, tar_of
-from tests.reading.test_layouts import failed, write
-from tests.reading.test_reading import RESULT, inputs, read
+from tests.reading.sources import RESULT, failed, inputs, manifest, read, shown, write
+from tests.support.archives import member, tar_of
 
 STATUS = """\
 Cluster Summary:
@@ -45,26 +41,9 @@ NODE = {"node02/crm_mon.txt": STATUS, "node02/crm.conf": CONFIGURATION, "node02/
 NOISE = hashlib.shake_128().digest(3000)  # it cannot be compressed
 
 
-def shown(*paths):
-    """Return the exit status, and all that `show` prints as one line."""
-    result = CliRunner().invoke(show, [str(path) for path in paths], catch_exceptions=False)
-    return result.exit_code, " ".join(result.output.split())
-
-
 def titles(path):
     with read_incident([str(path)], None, lambda _: None) as (incident, _):
         return " | ".join(finding.title for finding in findings_of(incident))
-
-
-def manifest(**statuses):
-    items = [{"name": name, "status": status, "bytes": 9, "sha256": "0" * 64} for name, status in statuses.items()]
-    items.append({"name": "ha.cf", "status": "missing"})
-    time = "2026-11-23T02:05:03+00:00"
-    content = {
-        "schema": "ha-report-bundle/1", "generator": {"version": "0.2.0"}, "created": time, "cluster": None,
-        "window": {"from": time, "to": time}, "asked": {}, "nodes": [{"name": "node02", "items": items}],
-    }  # fmt: skip
-    return {"manifest.json": json.dumps(content, indent=1)}
 
 
 def test_files_that_the_manifest_lists_and_the_bundle_lacks_are_named(tmp_path):

@@ -10,9 +10,8 @@ from ha_report.commands.main import main
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.knowledge.site import site_files
 from ha_report.knowledge.toml_files import parsed
-from tests.reading.test_layouts import write
-from tests.reading.test_missing_input import manifest, shown
-from tests.rules.incidents import incident_of
+from tests.reading.sources import manifest, shown, write
+from tests.support.incidents import incident_of
 
 STATUS = """\
 Cluster name: demo

@@ -3,7 +3,7 @@
 import pytest
 
 from parsers.logs.line_headers import LineReader
-from tests.rules.incidents import diagnosed
+from tests.support.incidents import diagnosed
 
 LOGS = {
     "filesystem-no-device": (

@@ -11,7 +11,7 @@ import pytest
 
 from ha_report.files.destination import NoScratch
 from ha_report.reading import NothingToRead, name_of, read_incident
-from tests.archives import member, tar_of
+from tests.support.archives import member, tar_of
 
 RESULT = (
     b"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"

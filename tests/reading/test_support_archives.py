@@ -9,9 +9,9 @@ from ha_report.incident.operations.cron_and_timer_jobs import jobs_before
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.reading import read_incident
 from ha_report.times import SECOND
-from tests.archives import link
-from tests.reading.test_layouts import SOS, TOP, read_packed, tar_with, write
-from tests.reading.test_reading import read
+from tests.reading.sos_report import SOS, TOP, read_packed, tar_with
+from tests.reading.sources import read, write
+from tests.support.archives import link
 
 UNIT, DROP_IN = "[Service]\nUser=shop\nProtectSystem=full\n", "[Service]\nProtectSystem=strict\n"
 DROP_IN_PATH = "/etc/systemd/system/shop.service.d/site.conf"

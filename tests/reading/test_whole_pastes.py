@@ -7,8 +7,7 @@ from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.times import instant
-from tests.reading.test_layouts import write
-from tests.reading.test_reading import read
+from tests.reading.sources import read, write
 
 RESULT = "May  4 10:00:00 red pacemaker-controld[9]: error: Result of start operation for web on red: "
 

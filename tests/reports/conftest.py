@@ -6,21 +6,9 @@ import pytest
 
 from reports.content.build_report import build_report
 from reports.html.page import render
-from tests.reports import incidents
-from tests.reports.incidents import NO_ROUTE, VERSION
-from tests.reports.parsed_page import Page
-
-SAMPLES = {
-    "nothing known": lambda: (incidents.incident(), []),
-    "nothing failed": lambda: (incidents.quiet(), []),
-    "one failed start": lambda: (incidents.nic_none(), [NO_ROUTE]),
-    "one failed start, no rule": lambda: (incidents.nic_none(), []),
-    "334 repeats": lambda: (incidents.repeating(), []),
-    "hostile": lambda: (incidents.hostile(), [incidents.hostile_finding(), incidents.hostile_finding()]),
-    "5,000 events": lambda: (incidents.crowded(), []),
-    "large cluster": incidents.large_cluster,
-    "long story": lambda: (incidents.long_story(), []),
-}
+from tests.reports.html.parsed_page import Page
+from tests.reports.incidents import VERSION
+from tests.reports.samples import SAMPLES
 
 
 # pytest keeps a fixture only for its latest parameter, and each file of tests goes through all of them.

@@ -14,8 +14,8 @@ from reports.content.build_report import build_report
 from reports.html import page
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.reports.page_text import of_class, text_lines, timeline_lines, tree_of
-from tests.rules.incidents import DATA, copied, incident_of
+from tests.reports.html.page_text import of_class, text_lines, timeline_lines, tree_of
+from tests.support.incidents import DATA, copied, incident_of
 
 RECORDED = DATA.with_name("views.txt")
 # The views of each case that show something that those of the others do not.

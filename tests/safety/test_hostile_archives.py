@@ -15,8 +15,8 @@ import pytest
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from ha_report.files.zstandard import zstd
-from tests.archives import link, member
-from tests.archives import tar_of as gnu_tar_of
+from tests.support.archives import link, member
+from tests.support.archives import tar_of as gnu_tar_of
 
 GOOD = member("node02/ha-log", b"good\n")
 

@@ -17,8 +17,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from tests.archives import link, member
-from tests.archives import tar_of as gnu_tar_of
+from tests.support.archives import link, member
+from tests.support.archives import tar_of as gnu_tar_of
 
 EVIL = ("/var/tmp/ha-report-evil", "/tmp/ha-report-evil")  # noqa: S108 - what must not be there
 LOG = (

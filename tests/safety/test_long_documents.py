@@ -6,7 +6,6 @@ tests/safety/test_long_lines.py holds the same for logs.
 import re
 import time
 from datetime import timezone
-from pathlib import Path
 
 import pytest
 
@@ -14,9 +13,10 @@ from parsers import readers_by_format
 from parsers.readers_by_format import READERS
 from parsers.recognise import text_format
 from parsers.status import text as crm_mon_text
+from tests.support.paths import ROOT
 
-DATA = Path(__file__).resolve().parents[1] / "data"
-DEMO = Path(__file__).resolve().parents[2] / "ha_report/demo"
+DATA = ROOT / "tests/data"
+DEMO = ROOT / "ha_report/demo"
 FILLERS = ["a", "a ", " ", "1", "=", "a=", "a:", "(", "[a", "- ", "a,", "\t", "'", '"a', "::", "0.", "a-", "a@", "<", "{", "\\"]  # fmt: skip
 SIZE = 1200
 MOST_LINES = 40

@@ -9,8 +9,8 @@ from ha_report.files.safe_regex import from_run_start, needed
 from ha_report.incident.wording.phrases import clean
 from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import LONGEST
-from tests.growth import grows_evenly, holds_up
-from tests.rules.incidents import diagnosed
+from tests.support.growth import grows_evenly, holds_up
+from tests.support.incidents import diagnosed
 
 PATTERNS = patterns()
 FILLERS = ["a", "a_", "_", "1", "a ", "a,", "a/", "[", "'a", "(a", "a:", "a-", "=a;"]

@@ -14,8 +14,9 @@ from click.testing import CliRunner
 
 from collectors.archives import destination
 from ha_report.commands.main import main
-from tests.archives import member, tar_of
-from tests.long_cases import first_is_quick
+from tests.support.archives import member, tar_of
+from tests.support.long_cases import first_is_quick
+from tests.support.paths import ROOT
 
 LOG = "Nov 23 02:01:35 node01 fence[1]: password=Kx7.pQ2z\n" * 3 + (
     "Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
@@ -47,7 +48,7 @@ def test_only_the_user_may_read_what_is_written(here, command, umask):
     before = set(here.iterdir())
     done = subprocess.run(
         [sys.executable, "-c", run, *command],
-        check=False, capture_output=True, text=True, env=os.environ | {"PYTHONPATH": str(Path(__file__).resolve().parents[2])},
+        check=False, capture_output=True, text=True, env=os.environ | {"PYTHONPATH": str(ROOT)},
     )  # fmt: skip
     if umask == 0o777 and os.geteuid():  # nobody but root can write into what nobody may read
         return

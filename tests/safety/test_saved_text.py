@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from parsers.text.file_head import read_head
 from parsers.text.restored_text import restore
-from tests.reading.test_saved_forms import LOG, OF_BOTH, STATUS
+from tests.reading.saved_forms import LOG, OF_BOTH, STATUS
 
 sys.path.insert(0, str(Path(__file__).parent))
 

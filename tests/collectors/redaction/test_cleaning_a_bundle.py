@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from collectors.redaction.clean_bundle import files_of
 from ha_report.commands.redact import redact
 from ha_report.files.bundle_format import OK, ItemRecord, Manifest, NodeRecord
-from tests.archives import member, tar_of
+from tests.support.archives import member, tar_of
 
 SECRET, MASKED = b"passwd=Kx7.pQ2z\n", b"passwd=******\n"
 

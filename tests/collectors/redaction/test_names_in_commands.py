@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from tests.collectors.redaction.test_other_hosts import anonymous
-from tests.masking.test_masked_outputs import files_in, run
+from tests.collectors.redaction.anonymizing import anonymous
+from tests.masking.outputs import files_in, run
 
 SUDO = "2026-11-23T02:01:20+00:00 localhost sudo: {} : TTY=pts/0 ; USER=root ; COMMAND={}\n"
 PSEUDONYM = r"(?:user\d+|host\d+|(?:host\d+\.)?domain\d+\.example)"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.collectors.redaction.test_other_hosts import anonymous
-from tests.masking.test_masked_outputs import run
+from tests.collectors.redaction.anonymizing import anonymous
+from tests.masking.outputs import run
 
 SETTINGS = """\
 # ha-report: service-config

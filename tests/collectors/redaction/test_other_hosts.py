@@ -6,16 +6,9 @@ from datetime import datetime, timezone
 import pytest
 from click.testing import CliRunner
 
-from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands.main import main
 from ha_report.files.bundle_format import Manifest, NodeRecord
-
-
-def anonymous(text):
-    pseudonyms = Pseudonyms()
-    pseudonyms.learn("file", text.encode())
-    pseudonyms.learn_anywhere(text.encode())
-    return pseudonyms.replaced(text.encode()).decode()
+from tests.collectors.redaction.anonymizing import anonymous
 
 
 @pytest.mark.parametrize(

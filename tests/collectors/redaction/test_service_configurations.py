@@ -13,9 +13,10 @@ import pytest
 
 from collectors.redaction.mask_file import BLOCK, Redactor
 from ha_report.files.masked_values import without_numbers
-from tests.collectors.test_service_config import node, with_config  # noqa: F401 - a fixture
-from tests.growth import grows_evenly
-from tests.masking.test_masked_outputs import CIB, HEAD, files_in, run
+from tests.collectors.node.fake_node import with_config
+from tests.masking.outputs import files_in, run
+from tests.masking.secret_cib import CIB, HEAD
+from tests.support.growth import grows_evenly
 
 PLANTED = re.compile(r"«(.*?)»", re.DOTALL)
 TITLE = "# ha-report: service-config\n"
@@ -208,7 +209,7 @@ def test_the_work_grows_evenly_with_a_crafted_line(piece):
     assert grows_evenly(lambda size: masked(f"port {piece * (size // len(piece))}x\n"), 1500)
 
 
-def test_what_a_node_prints_of_these_files_has_no_secret_once_it_is_masked(node):  # noqa: F811 - the fixture
+def test_what_a_node_prints_of_these_files_has_no_secret_once_it_is_masked(node):
     for path, text in FILES.items():
         node.write(f"app{path}", unmarked(text))
     with_config(node, "".join(f'include "{path[1:]}"\n' for path in FILES))

@@ -7,7 +7,7 @@ import pytest
 
 from collectors.redaction.mask_file import Redactor
 from ha_report.files.sudo_arguments import without_private_arguments
-from tests.masking.test_masked_outputs import files_in, run
+from tests.masking.outputs import files_in, run
 
 LINE = "2026-11-23T02:01:20+00:00 node01 sudo: alice : TTY=pts/0 ; USER=root ; COMMAND={}\n"
 COMMANDS = [

@@ -7,8 +7,8 @@ import pytest
 
 from collectors.redaction.mask_file import Redactor
 from ha_report.files.masked_values import without_numbers
-from tests.masking.test_masked_outputs import files_in, run
-from tests.masking.test_quoted_settings import CIB, bundle, outputs
+from tests.masking.failed_unit import CIB, bundle, outputs
+from tests.masking.outputs import files_in, run
 
 PARAMETERS = [
     ("cmdline_options", "--port 8080 -x «{}» --config /etc/shop.conf"),

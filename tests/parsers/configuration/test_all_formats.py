@@ -5,7 +5,6 @@ tests/data/configuration: a CIB, and what crmsh 4.4.1 and pcs 0.9.169, 0.10.8, 0
 
 import re
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -17,9 +16,9 @@ from parsers.configuration import pcs as configure_pcs
 from parsers.configuration import text as configure
 from parsers.configuration.builder import full_score, milliseconds
 from parsers.text import xml_tree
-from tests.conftest import SHARED
+from tests.parsers.configuration.comparable import constraints, resources, settings
+from tests.support.paths import ROOT, SHARED
 
-ROOT = Path(__file__).resolve().parents[3]
 DATA = ROOT / "tests/data/configuration"
 CAPTURES = sorted((SHARED / "lab/captures").glob("*/node*/crm_configure.txt"))
 PCS = ("pcs-0.9.txt", "pcs-0.10.txt", "pcs-0.11.txt", "pcs-0.12.txt", "pcs-0.12-terminal.txt")
@@ -36,35 +35,6 @@ def from_text(text):
 
 def own_cib():
     return from_cib((DATA / "cib.xml").read_bytes())
-
-
-def resources(configuration):
-    """Everything of each resource but where it stands."""
-    return {
-        resource.id: (
-            resource.agent,
-            resource.kind,
-            resource.parameters,
-            resource.meta,
-            sorted(
-                (op.name, op.interval_ms, op.timeout_ms, op.on_fail, op.role, op.more) for op in resource.operations
-            ),
-            resource.children,
-            resource.by_rule,
-        )
-        for resource in configuration.resources
-    }
-
-
-def constraints(configuration):
-    return {
-        constraint.id: (constraint.kind, constraint.score, constraint.resources, constraint.node)
-        for constraint in configuration.constraints
-    }
-
-
-def settings(configuration):
-    return configuration.properties, configuration.rsc_defaults, configuration.op_defaults, configuration.nodes
 
 
 # What the sources agree on.

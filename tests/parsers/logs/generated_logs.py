@@ -2,9 +2,8 @@
 
 import importlib.util
 from functools import lru_cache
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
+from tests.support.paths import ROOT
 
 
 @lru_cache

@@ -1,7 +1,6 @@
 """The fast reading gives what a slow one gives, line by line: of real logs, and of any that can be made of their lines."""
 
 import io
-from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -15,9 +14,10 @@ from parsers.logs.scan import blocks_of
 from parsers.recognise import is_binary
 from tests.conftest import ALL_CASES
 from tests.parsers.logs.slow_reader import Slow, read_slowly
+from tests.support.paths import ROOT
 
-DATA = Path(__file__).resolve().parents[2] / "data" / "rules"
-DEMO = Path(__file__).resolve().parents[3] / "ha_report" / "demo"
+DATA = ROOT / "tests/data/rules"
+DEMO = ROOT / "ha_report" / "demo"
 LOGS = ("pacemaker.log", "corosync.log", "ha-log", "ha-log.txt", "syslog", "messages", "journal.log")
 
 

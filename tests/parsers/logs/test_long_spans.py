@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.times import utc
-from tests.rules.incidents import incident_of, set_date
+from tests.support.incidents import incident_of, set_date
 
 
 @pytest.mark.parametrize(

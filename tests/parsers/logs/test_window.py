@@ -11,8 +11,8 @@ from ha_report.incident.incident import Window
 from parsers.logs import window
 from parsers.logs.window import ReadWindow, count_lines_before, find_section
 from parsers.read import ReadOptions, read
-from tests.long_cases import first_is_quick
 from tests.parsers.logs.generated_logs import make
+from tests.support.long_cases import first_is_quick
 
 UTC = timezone.utc
 NEVER = 1 << 60

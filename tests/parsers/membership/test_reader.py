@@ -10,7 +10,7 @@ from ha_report.incident.model.configuration import ClusterLink, Member
 from ha_report.incident.model.core import Source
 from parsers.membership import cluster_conf, reader
 from parsers.text import xml_tree
-from tests.conftest import SHARED
+from tests.support.paths import SHARED
 
 CAPTURED = sorted((SHARED / "lab/captures").glob("*/node*/corosync.conf"))
 

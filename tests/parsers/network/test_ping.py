@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.model.core import Source
 from parsers.network import ping as network_ping
 from parsers.network import reader
-from tests.conftest import SHARED
+from tests.support.paths import SHARED
 
 
 def at(line):

@@ -11,7 +11,7 @@ from ha_report.incident.model.core import Source
 from parsers.network import reader
 from parsers.network.ifconfig import prefix_of
 from parsers.recognise import text_format
-from tests.conftest import SHARED
+from tests.support.paths import SHARED
 
 NODES = sorted((SHARED / "lab/captures").glob("*/node*/ip_addr.txt"))
 

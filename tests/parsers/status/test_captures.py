@@ -14,7 +14,7 @@ from parsers.configuration import cib_snapshot
 from parsers.status import recognise, xml
 from parsers.status import text as crm_mon_text
 from parsers.text import xml_tree
-from tests.conftest import SHARED
+from tests.support.paths import SHARED
 
 NAMES = ("crm_mon*.txt", "crm_mon*.xml", "*_status.txt", "excerpt.txt", "crm_simulate.txt", "cib.xml")
 EXECUTION = ("resource", "operation", "interval_ms", "node", "call")

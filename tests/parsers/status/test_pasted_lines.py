@@ -2,7 +2,6 @@
 
 import textwrap
 from datetime import datetime, timezone
-from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -10,8 +9,9 @@ from hypothesis import strategies as st
 
 from parsers.status.recognise import looks_like
 from parsers.status.text import read
+from tests.support.paths import ROOT
 
-DATA = Path(__file__).parents[2] / "data" / "crm_mon"
+DATA = ROOT / "tests/data/crm_mon"
 OUTPUTS = ERA_1_0, ERA_2_0 = [(DATA / name).read_text() for name in ("heartbeat-1.0.txt", "pcs-2.0.txt")]
 
 WRAPPED_AT_80 = """

@@ -1,16 +1,15 @@
 """What crm_mon, crm status and pcs status print of nodes, resources and failures, of every era."""
 
 from datetime import datetime, timedelta, timezone
-from pathlib import Path
 
 import pytest
 
 from ha_report.incident.model.core import FailCount, NodeState
 from parsers.status.recognise import has_hints, has_status_lines, looks_like
 from parsers.status.text import read
-from tests.conftest import SHARED
+from tests.support.paths import ROOT, SHARED
 
-DATA = Path(__file__).parents[2] / "data" / "crm_mon"
+DATA = ROOT / "tests/data/crm_mon"
 ERA_1_0 = (DATA / "heartbeat-1.0.txt").read_text()  # pieces of outputs of Pacemaker 1.0.12
 ERA_2_0 = (DATA / "pcs-2.0.txt").read_text()  # and of 2.0.5
 TOKYO = timezone(timedelta(hours=9))

@@ -1,7 +1,5 @@
 """From the files of a node to `system_of`."""
 
-from datetime import datetime, timezone
-
 import pytest
 
 from ha_report.errors import NothingToRead
@@ -12,27 +10,13 @@ from parsers.logs.log_file import read_blocks
 from parsers.logs.parallel import join
 from parsers.logs.parsed_log import ParsedLog
 from parsers.system import sudo_lines
+from tests.parsers.system.node_files import AT_US, CLUSTER, sections
 
-CLUSTER = "2024-11-23T02:00:00+09:00 node01 pacemaker-controld[9]:  notice: Node node01 state is now member\n"
 SUDO = "Nov 23 02:01:35 node01 sudo[{pid}]:    {user} : {fields}PWD=/ ; USER=root ; COMMAND={command}\n"
-AT_US = datetime(2024, 11, 22, 17, 1, 35, tzinfo=timezone.utc).timestamp() * 10**6
 
 
 def sudo(command, user="alice", fields="TTY=pts/0 ; ", pid=7):
     return SUDO.format(command=command, user=user, fields=fields, pid=pid)
-
-
-@pytest.fixture
-def read(tmp_path):
-    def read(files):
-        for name, text in {"node01/journal.log": CLUSTER, **files}.items():
-            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / name).write_text(text)
-        with read_incident([str(tmp_path)], None, lambda _: None) as (incident, problems):
-            assert problems == []
-            return incident, system_of(incident, "node01")
-
-    return read
 
 
 def test_a_bundle_of_a_released_version_has_hosts_mounts_and_packages(read):
@@ -131,12 +115,6 @@ SOS = {
     "sos_commands/logs/ls_-alZRs_.var.log": "/var/log:\ntotal 8\n 4 drwxr-xr-t. 2 root adm system_u:object_r:var_log_t:s0 4096 Nov  3 02:01 .\n"
     " 4 -rw-r-----. 1 web adm ?  12 Nov  3  2023 my app.log\n 0 lrwxrwxrwx. 1 root root ? 4 Nov  3 02:01 last -> boot\n",
 }
-
-
-def sections(*parts):
-    return "".join(
-        f"#==[ Command ]======================================#\n# {title}\n{text}\n" for title, text in parts
-    )
 
 
 SUPPORTCONFIG = {

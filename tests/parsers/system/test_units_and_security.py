@@ -10,9 +10,8 @@ from ha_report.incident.nodes.node_system import denials_near
 from parsers.bundle_layouts import LAYOUTS, kind_of_section
 from parsers.documents import read_document
 from parsers.readers_by_format import SYSTEM_READERS
-from tests.parsers.system.test_system_of_a_node import AT_US, CLUSTER, read, sections  # noqa: F401 - read is a fixture
+from tests.parsers.system.node_files import AT_US, CLUSTER, sections
 
-# ruff: noqa: F811 - the fixture is an argument
 SHOP = "Restart=always\nMainPID=7\nId=shop.service\nLoadState=loaded\nDropInPaths=\n"
 ABSENT = "Restart=no\nId=booth.service\nLoadState=not-found\n"
 SESTATUS = "SELinux status:                 enabled\nCurrent mode:                   permissive\n"

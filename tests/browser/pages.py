@@ -1,0 +1,92 @@
+"""Writes pages, opens them in the browser, and looks up their elements."""
+
+from selenium.webdriver.common.by import By
+from selenium.webdriver.support.ui import WebDriverWait
+
+from ha_report.masking.mask import Mask
+from reports.content.build_report import build_report
+from reports.write_report import contents_of, write_report
+from tests.reports.incidents import VERSION
+
+
+def page_of(diagnosed, folder, language="en", explain=lambda _: None):
+    """Return the address of the page that tells of an incident and its findings."""
+    incident, findings = diagnosed
+    report = build_report(incident, findings, version=VERSION, answers=explain(incident))
+    return write_report(Mask(incident)(contents_of(incident, report)), folder, language=language).as_uri()
+
+
+def found(browser, selector):
+    """Return the elements that a selector finds."""
+    return browser.find_elements(By.CSS_SELECTOR, selector)
+
+
+SEEN = """
+const seen = [...document.querySelectorAll(arguments[0])]
+  .filter((it) => it.checkVisibility({visibilityProperty: true, opacityProperty: true}))
+  .filter((it) => it.getBoundingClientRect().width * it.getBoundingClientRect().height > 0);
+"""  # asked of the page at once: each question to the browser costs as much as hundreds within it
+
+
+def seen(browser, selector):
+    """Return those that a reader sees."""
+    return browser.execute_script(f"{SEEN} return seen", selector)
+
+
+def texts(browser, selector):
+    """Return what a reader reads in them."""
+    return browser.execute_script(f"{SEEN} return seen.map((it) => it.innerText)", selector)
+
+
+def lines(browser):
+    """Return the displayed lines of the events; asked of the page at once, as there may be many."""
+    script = (
+        "return [...document.querySelectorAll('.events tbody tr')]"
+        ".filter((row) => row.checkVisibility()).map((row) => row.className + ' ' + row.textContent)"
+    )
+    return browser.execute_script(script)
+
+
+def opened(browser, address):
+    """Open a page, and wait until its events can be filtered."""
+    browser.get(address)
+    ready = "return performance.getEntriesByName('ha-report:events').length > 0 || !document.querySelector('.events')"
+    WebDriverWait(browser, 20, 0.02).until(lambda it: it.execute_script(ready))
+    unfold_tables(browser)
+
+
+def unfold_tables(browser):
+    """Open the events and the failed operations, which are folded below a story."""
+    browser.execute_script(
+        "document.querySelectorAll(':is(#events, #failures) > details').forEach((it) => (it.open = true))"
+    )
+
+
+def unfold(browser):
+    """Open the sections that are folded."""
+    browser.execute_script("document.querySelectorAll('details.section').forEach((it) => (it.open = true))")
+
+
+def on_paper(browser, choice):
+    """Choose what is printed."""
+    browser.execute_script("document.getElementById(arguments[0]).click()", f"paper-{choice}")
+
+
+def screen(browser, width, height):
+    """Give the browser a screen of that size."""
+    size = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 500}
+    browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", size)
+
+
+def resized(browser, width, height=900):
+    """Give the open page a screen of that size, and wait until it is drawn so: cheaper than to open it anew."""
+    screen(browser, width, height)
+    # On a busy machine the page may still have the width of the screen before.
+    WebDriverWait(browser, 10).until(lambda it: it.execute_script("return window.innerWidth") == width)
+    browser.execute_async_script("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
+
+
+def media(browser, scheme="light", kind="screen"):
+    """Let the page be seen in a colour scheme, or as printed."""
+    features = [{"name": "prefers-color-scheme", "value": scheme}]
+    browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"media": kind, "features": features})

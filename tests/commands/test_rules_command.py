@@ -1,0 +1,65 @@
+"""`ha-report rules` and docs/reference/rules.md say what the rules say."""
+
+import re
+import runpy
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.rules import rules
+from ha_report.diagnosis.engine import rules as every
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.toml_files import rule_texts
+from tests.support.paths import ROOT
+
+SYMPTOMS = [*symptoms(), *daemon_symptoms()]
+DOCS = runpy.run_path(str(ROOT / "tools/rules_page.py"))
+
+
+def ran(*arguments):
+    return CliRunner().invoke(rules, arguments)
+
+
+def test_all_rules_are_listed_with_a_sentence():
+    lines = ran().output.partition("\n\n")[0].splitlines()
+    assert [line.split()[0] for line in lines] == sorted(rule.id for rule in every())
+    assert all(len(line.split()) > 4 for line in lines)
+
+
+def test_all_symptoms_are_listed_behind_the_rules():
+    lines = ran().output.partition("\n\n")[2].splitlines()[1:]
+    assert [line.split()[0] for line in lines] == sorted(row.id for row in SYMPTOMS)
+    assert all(len(line.split()) > 3 for line in lines)
+
+
+@pytest.mark.parametrize("row", SYMPTOMS, ids=lambda row: row.id)
+@pytest.mark.sample(quick=0.1)
+def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(row):
+    output = ran(row.id).output
+    assert output.startswith(f"{row.id}\n")
+    assert row.examples[0].expandtabs(1).strip() in output
+    assert f"Versions: {row.versions}" in output
+    assert not re.search(r"\{[a-z]", output.partition("Pattern: ")[0])
+
+
+@pytest.mark.parametrize("rule", every(), ids=lambda rule: rule.id)
+def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
+    output = ran(rule.id).output
+    assert output.startswith(f"{rule.id}\n")
+    assert rule_texts()[rule.id]["example"] in output
+    assert all(" ".join(source.split()[:3]) in output for source in rule_texts()[rule.id]["looks_at"])
+
+
+def test_each_rule_has_its_texts_and_each_text_its_rule():
+    filled = {name: {key for key, text in texts.items() if text} for name, texts in rule_texts().items()}
+    assert filled == {rule.id: {"looks_at", "example"} for rule in every()}
+
+
+def test_a_rule_that_is_none_is_refused():
+    result = ran("nosuch")
+    assert result.exit_code == 2
+    assert "No rule or symptom matches 'nosuch'" in result.output
+
+
+def test_the_page_of_rules_is_current():
+    assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: python tools/rules_page.py"

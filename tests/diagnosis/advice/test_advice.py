@@ -1,0 +1,144 @@
+"""What the advice depends on: versions, tools and configuration of the cluster at hand."""
+
+import pickle
+import re
+from dataclasses import replace
+
+import pytest
+
+from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.engine import findings_of
+from reports.content.build_report import build_report
+from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, incident_with
+from tests.support.incidents import DATA, copied, diagnosed, incident_of
+
+
+def test_a_command_keeps_what_it_knows_between_processes():
+    command = Command("fsck {device}", "interrupts", "node01").filled({"device": "/dev/sdb1"})
+    again = pickle.loads(pickle.dumps(command))  # noqa: S301 -- made here
+    assert (again, again.effect, again.node, again.tool) == ("$ fsck /dev/sdb1", "interrupts", "node01", "system")
+
+
+def test_a_value_that_looks_like_a_name_in_braces_stays_as_it_is():
+    assert Command("ls {path}").filled({"path": "{x|; reboot}"}) == "$ ls '{x|; reboot}'"
+
+
+def test_pcs_repeats_the_options_of_an_operation_which_it_would_reset():
+    lines = [*advice.set_timeout(incident_with("2.1.5", "pcs"), "r_app", "monitor", 10, 60)]
+    assert lines[-1] == "$ pcs resource update r_app op monitor interval=10s timeout=60s on-fail=block"
+
+
+@pytest.mark.parametrize(
+    ("roles", "interval_s", "command"),
+    [
+        (("Master", "Slave"), 16, "$ pcs resource update r_app op monitor interval=16s timeout=60s role=Slave"),
+        (("Master", "Slave"), None, None),
+        ((None, None), 15, "$ pcs resource update r_app op monitor interval=15s timeout=60s"),
+        ((None, None), 16, None),
+        ((None, None), 0, "$ pcs resource update r_app op monitor interval=15s timeout=60s"),
+    ],
+)
+def test_of_several_monitors_pcs_changes_the_one_that_failed_or_none(roles, interval_s, command):
+    monitors = [
+        replace(OPERATIONS[0], interval_ms=interval, timeout_ms=10_000, on_fail=None, role=role)
+        for interval, role in zip((15_000, 16_000), roles, strict=True)
+    ]
+    incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], operations=tuple(monitors)),))
+    lines = [*advice.set_timeout(incident, "r_app", "monitor", interval_s, 60)]
+    assert [line for line in lines if line.startswith("$ pcs")] == ([command] if command else [])
+
+
+@pytest.mark.parametrize(
+    ("version", "properties", "name"),
+    [
+        ("2.1.5", {}, "stonith-enabled"),
+        ("3.0.2", {}, "fencing-enabled"),
+        ("3.0.2", {"stonith_enabled": "false"}, "stonith-enabled"),
+        ("3.0.2", {"stonith_enabled": "true", "fencing_enabled": "false"}, "fencing-enabled"),
+    ],
+)
+def test_fencing_is_turned_on_by_the_property_that_counts(version, properties, name):
+    incident = incident_with(version, "crmsh", **properties)
+    assert [*advice.turn_on_fencing(incident)][-1] == f"$ crm configure property {name}=true"
+
+
+def test_a_cluster_without_fence_device_gets_one_before_fencing_is_turned_on():
+    with_device, without = incident_with("2.1.5", "crmsh"), incident_with("2.1.5", "crmsh", RESOURCES[:1])
+    assert not any("list-installed" in line for line in advice.turn_on_fencing(with_device))
+    assert any("list-installed" in line for line in advice.turn_on_fencing(without))
+
+
+def test_failures_expire_after_the_longest_operation():
+    slow = replace(RESOURCES[0], operations=(replace(OPERATIONS[1], timeout_ms=4 * 3_600_000),))
+    hours = [
+        int(re.search(r"(\d+)h$", advice.forget_failures(incident_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[1])
+        for resource in (RESOURCES[0], slow)
+    ]
+    assert hours[0] >= 1
+    assert hours[1] > 4
+
+
+def test_two_nodes_need_a_vote_more_before_a_partition_stops_and_heartbeat_has_none():
+    corosync, heartbeat = incident_with("2.1.5", "crmsh"), incident_with("1.0.12", "crmsh")
+    lines = [*advice.require_quorum(corosync)]
+    assert "two_node" in lines[0]
+    assert lines[-1] == "$ crm configure property no-quorum-policy=stop"
+    assert [*advice.require_quorum(heartbeat)] == []
+
+
+def test_a_timeout_is_never_advised_below_what_the_operation_had():
+    with copied(DATA / "operation-timeout" / "positive") as folder:
+        for path in (path for path in folder.rglob("*") if path.is_file()):
+            path.write_bytes(re.sub(rb"\b(Timed Out after |timeout=|within )5s", rb"\g<1>200s", path.read_bytes()))
+        [finding] = [finding for finding in diagnosed(folder) if finding.rule == "operation-timeout"]
+    [advised] = [int(found[1]) for line in finding.remedy if (found := re.search(r"at least (\d+) s", line))]
+    assert "200 s" in finding.title
+    assert advised > 200
+
+
+def test_a_resource_that_may_still_run_is_never_to_be_started_by_hand():
+    with copied(DATA / "stop-failed" / "positive") as folder:
+        [finding] = [finding for finding in diagnosed(folder) if finding.rule == "stop-failed"]
+    assert "Do not start it anywhere by hand" in finding.remedy[0]
+
+
+@pytest.mark.parametrize(
+    ("pacemaker", "shells"),
+    [
+        ("1.1.23-1.el7_9.1-9acf116022", ("pcs",)),
+        ("1.0.12", ("crm",)),
+        ("2.1.5-a3f44794f94", ("crm", "pcs")),
+    ],
+)
+def test_the_shell_is_that_of_the_distribution_where_no_file_has_it(pacemaker, shells):
+    assert advice.shells(incident_with(pacemaker, None)) == shells
+
+
+def test_commands_reach_the_report_with_what_they_know():
+    with copied(DATA / "fencing-failed" / "positive") as folder, incident_of(folder) as incident:
+        report = build_report(incident, findings_of(incident), version="0")
+    steps = [line for finding in pickle.loads(pickle.dumps(report.findings)) for line in finding.remedy]  # noqa: S301 -- made here
+    assert {("pacemaker", "powers off"), ("fence agent", "reads")} <= {
+        (line.tool, line.effect) for line in steps if line.startswith("$ ")
+    }
+
+
+@pytest.mark.parametrize(("pacemaker", "command"), [("1.1.13", "cluster"), ("2.1.5", "node")])
+def test_a_standby_ends_in_the_words_of_the_pcs_of_its_time(pacemaker, command):
+    incident = incident_with(pacemaker, "pcs")
+    assert advice.node_command(incident, "unstandby", "node01") == (f"$ pcs {command} unstandby node01",)
+
+
+@pytest.mark.parametrize(
+    ("pacemaker", "shell", "command"),
+    [
+        ("2.1.5", "pcs", "$ pcs resource promotable r_alone notify=true"),
+        ("2.1.5", None, "$ pcs resource promotable r_alone meta notify=true"),
+        ("1.1.24", "pcs", "$ pcs resource master r_alone notify=true"),
+        ("2.1.5", "crmsh", "$ crm configure clone r_alone-clone r_alone meta promotable=true notify=true"),
+        ("1.1.24", "crmsh", "$ crm configure ms r_alone-clone r_alone meta notify=true"),
+    ],
+)
+def test_a_resource_that_needs_a_promotable_clone_and_has_none_gets_one(pacemaker, shell, command):
+    assert command in advice.set_clone_meta(incident_with(pacemaker, shell), "r_alone", "notify", "true")

@@ -1,0 +1,155 @@
+"""Every command that a report can print is one that the tools take: the installed ones, and those of other versions."""
+
+import os
+import re
+import shlex
+import subprocess
+
+import pytest
+
+from ha_report.diagnosis import advice
+from ha_report.knowledge.base import built_in_symptoms
+from ha_report.knowledge.model import Shell
+from tests.diagnosis.advice.all_commands import advice_for, commands_for, fixed_commands
+from tests.diagnosis.advice.clusters import CALLS, CIB, VERSIONS
+from tests.diagnosis.advice.safe_commands import BESIDE_THE_CLUSTER, UNSAFE_SETTING
+from tests.support.paths import ROOT
+
+OPTIONS = ROOT / "tests/data/pacemaker_options.txt"
+INSTALLED = "2.1.5"
+NO_COMMANDS = {
+    "has_pacemaker",
+    "is_1_0",
+    "is_command",
+    "lines_of",
+    "pacemaker_version",
+    "shells",
+    "command_of",
+    "for_this_cluster",
+    "fencing_property",
+}
+
+
+def known_options(version):
+    """Return the long options of each tool of Pacemaker in a version."""
+    options = {}
+    for line in OPTIONS.read_text().splitlines():
+        if not line.startswith("#"):
+            tool, option, first, last = line.split()
+            if numbers(first) <= numbers(version) <= (numbers(last) if last != "-" else (99,)):
+                options.setdefault(tool, set()).add(option)
+    return options
+
+
+def numbers(version):
+    return tuple(map(int, version.split(".")))
+
+
+def words_of(command):
+    """Return the words of a command, up to where its output goes."""
+    words = shlex.split(command.removeprefix("$ "))
+    ends = [place for place, word in enumerate(words) if word in ("|", ">", "&&")]
+    return words[: ends[0]] if ends else words
+
+
+def on_terminal(words):
+    """Return a command as it runs on a terminal, where crm asks for one."""
+    return ["script", "--quiet", "--return", "--command", shlex.join(words), "/dev/null"] if "edit" in words else words
+
+
+def long_options(words):
+    return {word[2:].partition("=")[0] for word in words if word.startswith("--")}
+
+
+def test_every_function_of_the_advice_is_called_here():
+    functions = {name for name in vars(advice) if callable(getattr(advice, name)) and name.islower()}
+    assert functions - NO_COMMANDS == set(CALLS)
+
+
+def test_rows_of_symptoms_have_no_command_of_their_own():
+    """The tests of this file see those of data/commands/."""
+    steps = [(row.id, step) for row in built_in_symptoms() for step in row.steps]
+    assert [name for name, step in steps if isinstance(step, Shell) or str(step).startswith("$ ")] == []
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_each_version_of_pacemaker_has_the_options_that_its_commands_use(version):
+    options = known_options(version)
+    used = [words_of(command) for command in (*commands_for(version), *fixed_commands())]
+    wrong = {" ".join(words): long_options(words) - options[words[0]] for words in used if words[0] in options}
+    assert len(wrong) > 5
+    assert {command: unknown for command, unknown in wrong.items() if unknown} == {}
+
+
+def test_no_command_stands_for_itself_that_needs_the_resource_stopped():
+    """Only functions that have the cluster stop the resource give such commands."""
+    unsafe = [text for text in fixed_commands() if BESIDE_THE_CLUSTER.search(text) or UNSAFE_SETTING.search(text)]
+    assert unsafe == []
+
+
+def test_every_command_can_be_read_by_a_shell():
+    lines = [filled(command) for command in fixed_commands()]
+    lines += [command.removeprefix("$ ") for command in commands_for(INSTALLED)]
+    read = subprocess.run(["bash", "-n"], input="\n".join(lines), text=True, capture_output=True, check=False)
+    assert (read.returncode, read.stderr) == (0, "")
+
+
+def filled(command):
+    names = dict.fromkeys(re.findall(r"\{(\w+)", command), "a b;c")
+    return command.filled(names).text
+
+
+@pytest.mark.commands
+class TestTheInstalledTools:
+    """Each runs in a network of its own, on a scratch CIB: nothing can be reached from there."""
+
+    @pytest.fixture
+    def cib(self, tmp_path):
+        path = tmp_path / "cib.xml"
+        empty = subprocess.run(["cibadmin", "--empty"], text=True, capture_output=True, check=True).stdout
+        path.write_text(re.sub(r"<configuration>.*</configuration>", lambda _: CIB, empty, flags=re.DOTALL))
+        return path
+
+    @pytest.fixture
+    def run(self, cib):
+        environment = os.environ | {"CIB_file": str(cib), "HOME": str(cib.parent), "EDITOR": "true"}
+
+        def run(words):
+            """Return what a program answered, where it refused."""
+            done = subprocess.run(
+                ["unshare", "--net", *words],
+                env=environment, text=True, capture_output=True, check=False, timeout=600, stdin=subprocess.DEVNULL,
+            )  # fmt: skip
+            return done.stdout + done.stderr if done.returncode else None
+
+        return run
+
+    def test_take_the_options_of_pacemakers_commands(self, run):
+        """--help comes last: the options before it are read, and nothing is done."""
+        tools = known_options(INSTALLED)
+        used = [words_of(command) for command in (*commands_for(INSTALLED), *fixed_commands())]
+        refused = {shlex.join(words): run([*words, "--help"]) for words in used if words[0] in tools}
+        assert len(refused) > 15
+        assert {command: answer for command, answer in refused.items() if answer} == {}
+
+    @pytest.mark.long
+    @pytest.mark.parametrize("shell", ["crmsh", "pcs"])
+    def test_run_the_commands_of_the_shells(self, run, cib, shell):
+        """The commands of one piece of advice follow each other, as people paste them."""
+        program = ["crm"] if shell == "crmsh" else ["pcs", "-f", str(cib)]
+        original, refused = cib.read_bytes(), {}
+        for commands in advice_for(INSTALLED, shell):
+            cib.write_bytes(original)
+            for words in map(words_of, commands):
+                kind = (*words[:3], len(words))
+                if words[0] == program[0] and kind not in refused:
+                    refused[kind] = run(on_terminal([*program, *words[1:]]))
+        assert len(refused) > 12
+        assert {command: answer for command, answer in refused.items() if answer} == {}
+
+    def test_take_the_options_for_fence_agents(self):
+        commands = [words_of(command) for command in commands_for(INSTALLED) if command.startswith("$ fence_")]
+        for words in commands:
+            shown = subprocess.run([words[0], "--help"], text=True, capture_output=True, check=True).stdout
+            assert long_options(words) <= set(re.findall(r"--([\w-]+)", shown))
+        assert commands

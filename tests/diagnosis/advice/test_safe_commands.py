@@ -1,0 +1,88 @@
+"""People paste commands on production: none may do harm where it stands."""
+
+import pytest
+
+from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import NothingToRead
+from tests.diagnosis.advice.clusters import CALLS, VERSIONS, incident_with
+from tests.diagnosis.advice.safe_commands import harms_in, harms_of_report, harms_on_nodes
+from tests.support.incidents import DATA, SYMPTOMS, copied, diagnosis_once, incident_of
+from tests.support.paths import SHARED
+
+CASES = sorted(path for folder in (DATA, SYMPTOMS) for path in folder.glob("*/positive*"))
+# tests/diagnosis/cases/test_field.py and test_lab_causes.py look for harm in the other incidents, as they diagnose them anyway.
+FORMS = sorted(path for path in SHARED.glob("field/forms/*") if path.name != "README.md")
+STOP, LOCATE = "$ crm resource stop fs", "$ crm_resource --resource fs --locate"
+
+
+def harms(case):
+    """Return what does harm in the report on a case, with the reason; nothing where no report can be made."""
+    try:
+        with copied(case) as folder, incident_of(folder) as incident:
+            found = harms_of_report(incident, findings_of(incident))
+    except NothingToRead:
+        return []
+    return [f"{case}: {harm.command} ({harm.why})" for harm in found]
+
+
+@pytest.mark.xdist_group("cases")
+def test_no_finding_of_the_cases_has_a_command_that_does_harm():
+    found = {case: harms_on_nodes(*diagnosis_once(case)) for case in CASES}
+    assert {case: harms for case, harms in found.items() if harms} == {}
+
+
+@pytest.mark.field
+@pytest.mark.long
+def test_no_report_on_a_saved_text_has_a_command_that_does_harm():
+    reports = {path: found for path in FORMS if (found := harms(path))}
+    assert len(reports) == 0, "\n".join(line for found in reports.values() for line in found)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["Mount it:", "$ mount -t ext4 /dev/sdb1 /srv"],
+        [STOP, "$ mount /dev/sdb1 /srv", "$ crm resource start fs"],  # not verified
+        [STOP, LOCATE, "$ fsck /dev/sdb1"],  # left stopped
+        ["$ vgchange -ay vg_data"],
+        ["$ crm_resource --resource vm --force-start --verbose"],
+        ["Try it:", "$ stonith_admin --reboot node02"],
+        ["Try it:", "$ sbd -d /dev/sdb message node02 reset"],
+        ["For a test:", "$ crm configure property stonith-enabled=false"],
+        ["Tell the cluster:", "$ stonith_admin --confirm node02"],
+        ["End it:", Command("umount /srv", "interrupts")],
+        ["Hand it over:", Command("chown -R mysql /srv", "changes")],
+    ],
+)
+def test_a_command_that_does_harm_is_found(lines):
+    assert [*harms_in(lines)]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["This interrupts it:", STOP, LOCATE, "$ fsck /dev/sdb1", "$ crm resource start fs"],
+        ["$ fsck -n /dev/sdb1", "$ findmnt /srv", "$ vgs", "$ crm_resource --resource fs --force-check", "$ mount"],
+        ["This powers node02 off:", "$ stonith_admin --reboot node02"],
+    ],
+)
+def test_what_reads_or_is_done_while_the_resource_is_stopped_does_none(lines):
+    assert [*harms_in(lines)] == []
+
+
+@pytest.mark.parametrize("shell", ["crmsh", "pcs", None])
+def test_no_advice_does_harm_whatever_the_version(shell):
+    for version in VERSIONS:
+        incident = incident_with(version, shell)
+        for name, calls in CALLS.items():
+            for given in calls:
+                result = getattr(advice, name)(incident, *given)
+                lines = () if isinstance(result, str) else tuple(result or ())
+                if any(line[:2] != "$ " for line in lines):  # with sentences it stands for itself
+                    assert [*harms_in(lines)] == []
+
+
+def test_a_node_that_is_online_is_never_fenced_by_hand():
+    assert [*harms_in(["This powers node02 off:", "$ stonith_admin --reboot node02"], {"node02"})]

@@ -1,0 +1,115 @@
+"""What brings a service back at once comes first, and a failure that interrupts nothing is said to be one that can wait."""
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from reports.content.build_report import build_report
+from reports.html.page import render
+from reports.markdown import ticket
+from reports.terminal import full_view
+from tests.support.incidents import SYMPTOMS, copied, diagnosed, incident_of
+
+HELD = SYMPTOMS / "httpd-port-taken" / "positive-holder"
+STATUS = """Stack: corosync
+Current DC: node02 (version 2.1.5-7.el8) - partition with quorum
+Last updated: Mon Nov 23 14:53:00 2026
+
+2 nodes configured
+1 resource instance configured
+
+{nodes}
+
+Full list of resources:
+
+ r_web	(ocf::{agent}):	 {state}
+
+Failed Resource Actions:
+* r_web_start_0 on node02 'error' (1): call=38, status='complete', exitreason='', last-rc-change='Mon Nov 23 14:52:15 2026', queued=0ms, exec=20001ms
+"""
+ONLINE = "Online: [ node01 node02 ]"
+STANDBY = "Node node01: standby\nOnline: [ node02 ]"
+
+
+def status(folder, nodes, state, agent="heartbeat:apache"):
+    folder.mkdir(exist_ok=True)
+    (folder / "crm_mon.txt").write_text(STATUS.format(nodes=nodes, state=state, agent=agent))
+    return folder
+
+
+def report_on(folder):
+    with incident_of(folder) as incident:
+        return build_report(incident, findings_of(incident), version="1")
+
+
+def steps_of(finding):
+    return [step for step in finding.remedy if not step.startswith("$ ")]
+
+
+def test_the_process_that_has_the_port_is_named_as_the_one_to_stop():
+    with copied(HELD) as folder:
+        [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
+    assert finding.cause.startswith("python3 (pid 582) was still using the port")
+    assert "Another process" not in finding.cause
+    assert steps_of(finding)[0].startswith("Stop python3 (pid 582) on node02")
+
+
+def test_a_process_that_is_most_likely_the_service_itself_is_not_to_be_stopped():
+    """The service was started again after its failure, so what listens now is the service."""
+    with copied(HELD) as folder:
+        status(folder, ONLINE, "Started node02")
+        [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
+    assert "582" not in "".join([finding.title, finding.cause, *finding.remedy])
+
+
+@pytest.mark.parametrize(("agent", "has_data"), [("heartbeat:apache", False), ("heartbeat:Filesystem", True)])
+def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_resource(tmp_path, agent, has_data):
+    first = diagnosed(status(tmp_path / "in", STANDBY, "Stopped", agent))[0]
+    assert ("data is intact" in steps_of(first)[-1]) is has_data
+    assert sum("standby" in step for step in steps_of(first)) == 1
+
+
+def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other_node_can_take_over(tmp_path):
+    verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).verdict
+    assert verdict.sentence.startswith("r_web runs on node01, but could not start on node02: ")
+    assert "No other node can take it over" in verdict.cause
+
+
+def test_a_third_node_can_take_over(tmp_path):
+    nodes = "Online: [ node01 node02 node03 ]"
+    [finding] = [
+        finding
+        for finding in diagnosed(status(tmp_path / "in", nodes, "Started node01"))
+        if finding.severity == "error"
+    ]
+    assert "no other node" not in finding.cause
+
+
+@pytest.mark.parametrize(
+    ("nodes", "reminder"),
+    [
+        (STANDBY, "There is no spare node while node01 is in standby."),
+        ("Node node01: standby\nOnline: [ node02 node03 ]", "Take the node out of standby when it is ready:"),
+        (ONLINE, None),
+    ],
+)
+def test_a_healthy_cluster_with_a_node_in_standby_is_reminded_of_it(tmp_path, nodes, reminder):
+    folder = status(tmp_path / "in", nodes, "Started node02")
+    shown = folder / "crm_mon.txt"
+    shown.write_text(shown.read_text().partition("Failed Resource Actions")[0])
+    report = report_on(folder)
+    assert report.verdict.is_healthy
+    assert report.answer[0].whole == ("Nothing is down" if reminder else "Nothing is down, nothing to do")
+    for text in (render(report), ticket.render(report), "\n".join(full_view.lines(report, colour=False))):
+        assert ("pcs node unstandby node01" in text) == (reminder is not None)
+    if reminder:
+        assert report.verdict.reminder.remedy[0].startswith(reminder)
+
+
+def test_resources_that_failed_together_without_a_reason_are_named_together(tmp_path):
+    folder = status(tmp_path / "in", ONLINE, "Started node01")
+    shown = folder / "crm_mon.txt"
+    again = next(line for line in shown.read_text().splitlines() if line.startswith("* r_web_start_0"))
+    shown.write_text(f"{shown.read_text()}{again.replace('r_web', 'r_db').replace('call=38', 'call=39')}\n")
+    causes = {finding.resource: finding.cause for finding in diagnosed(folder) if finding.rule == "unexplained"}
+    assert "r_db failed on node02 in the same way at that time" in causes["r_web"]
+    assert "r_web failed on node02 in the same way at that time" in causes["r_db"]

@@ -1,0 +1,31 @@
+"""Healthy clusters of tests/lab/kinds, gathered after `kinds maintain`, raise no alarm."""
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.audit import audit
+from ha_report.commands.show import show
+from ha_report.diagnosis.engine import findings_of
+from ha_report.reading import read_incident
+from tests.support.paths import ROOT
+
+KINDS = ROOT / "tests/data/kinds"
+pytestmark = pytest.mark.parametrize("kind", ["levels", "remote", "qdevice", "paf", "booth", "booth-passive"])
+
+
+def bundle(kind):
+    return str(KINDS / f"{kind}.tar.xz")
+
+
+def test_no_finding_is_more_than_a_notice(kind):
+    with read_incident([bundle(kind)], None, print) as (incident, problems):
+        assert [finding.title for finding in findings_of(incident) if finding.severity != "notice"] == []
+        assert {node.name for node in incident.nodes} <= {file.node for file in incident.inputs}
+        assert not problems
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("command", [show, audit], ids=["show", "audit"])
+def test_monitoring_gets_ok(kind, command):
+    done = CliRunner().invoke(command, ["--format", "nagios", bundle(kind)])
+    assert done.exit_code == 0, done.output

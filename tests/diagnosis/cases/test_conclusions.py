@@ -1,0 +1,78 @@
+"""Each small case concludes what it should, whatever the wording.  conclusions.py describes the expectations."""
+
+import shlex
+
+import pytest
+
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.finding import Aspect, Finding, Part
+from tests.diagnosis.cases.conclusions import differences, parsed, written
+from tests.support.small_cases import FOLDERS, NAMES, expected_of, expected_of_folders, findings_on
+
+pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
+
+FINDING = Finding(
+    "start-failed",
+    "error",
+    "certain",
+    "web could not start on red: port 80 is in use",
+    "nginx listens on 192.0.2.1.",
+    resource="web",
+    node="red",
+    evidence=(Evidence("messages", 1, "bind() failed"), Evidence("messages", 2, "start failed")),
+    remedy=("$ ss -ltnp",),
+    symptom="agent-port-taken",
+)
+EXPECTED = """\
+start-failed/agent-port-taken (error, certain) web@red
+    names: 80 | 192.0.2.1
+    not names: apache
+    quotes: messages:1
+    advises: ss -ltnp
+"""
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_case_concludes_what_it_should(name):
+    wrong = differences(parsed(expected_of(name)), findings_on(name))
+    assert not wrong, "\n".join([*wrong, f"see: python -m tests.diagnosis.cases.propose {shlex.quote(name)}"])
+
+
+def test_each_folder_has_its_expectation_and_no_other_is_kept():
+    assert expected_of_folders().keys() == FOLDERS.keys()
+
+
+def test_expectations_are_written_as_they_are_read():
+    assert written(parsed(EXPECTED)) == EXPECTED
+
+
+def test_another_wording_is_the_same_conclusion():
+    reworded = FINDING._replace(title="Another program holds 192.0.2.1:80", cause="", evidence=FINDING.evidence[::-1])
+    assert differences(parsed(EXPECTED), [FINDING]) == differences(parsed(EXPECTED), [reworded]) == []
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"rule": "unexplained"},
+        {"symptom": None},
+        {"severity": "warning"},
+        {"confidence": "likely"},
+        {"resource": "db"},
+        {"node": "blue"},
+        {"title": "web could not start on red: port 8080 is in use"},
+        {"cause": "nginx listens on 192.0.2.10."},
+        {"cause": "apache listens on 192.0.2.1."},
+        {"parts": (Part(Aspect.RULED_OUT, FINDING.cause),)},
+        {"evidence": FINDING.evidence[1:]},
+        {"remedy": ()},
+    ],
+    ids=str,
+)
+def test_another_conclusion_is_noticed(change):
+    assert differences(parsed(EXPECTED), [FINDING._replace(**change)])
+
+
+@pytest.mark.parametrize("count", [0, 2])
+def test_a_finding_more_or_less_is_noticed(count):
+    assert differences(parsed(EXPECTED), [FINDING] * count)

@@ -1,0 +1,81 @@
+"""The diagnosis without any symptom: it still quotes an error where there is one, and raises no alarm where all is well.
+
+tests/data/lost_without_rows.txt lists the cases that fail today.
+"""
+
+import json
+import re
+from dataclasses import replace
+
+import pytest
+
+from ha_report.errors import UserError
+from ha_report.knowledge.base import Site, built_in_symptoms, using
+from tests.support.incidents import SYMPTOMS, copied, diagnosed, errors
+from tests.support.known_failures import listed_in, marks_for
+from tests.support.paths import ROOT, SHARED
+
+# A site's rows replace the built-in ones of the same id, and these apply to nothing.
+NO_ROWS = Site(tuple(replace(row, agents=(), programs=(), event="") for row in built_in_symptoms()))
+KNOWN = listed_in("lost_without_rows.txt")
+# What a reader takes for an error, whatever the program makes of it, and a failed action; not a setting or a heading.
+ERROR_LINE = re.compile(
+    r"(?<![\w=-])(?:error|err|crit|critical|fatal|emerg|alert|failed|failure|faulty|cannot|can't|could ?n[o']t|unable"
+    r"|denied|refused|timed out|not installed|not configured|not running|bug|invalid|hang|traceback|killed)"
+    r"(?![\w=-]| (?:\w+ )?actions:)|\): call=",
+    re.IGNORECASE,
+)
+
+
+def field_cases(pattern, is_wanted=bool):
+    for case in sorted(SHARED.glob(f"field/{pattern}/in")):
+        name = "/".join(case.parts[-3:-1])
+        if is_wanted(case):
+            yield pytest.param(case, id=name, marks=[pytest.mark.field, *marks_for(name, KNOWN)])
+
+
+def has_error_line(case):
+    return any(ERROR_LINE.search(path.read_text("utf-8", "replace")) for path in case.rglob("*") if path.is_file())
+
+
+def is_healthy(case):
+    expect = case.with_name("expect.json")
+    return expect.exists() and json.loads(expect.read_text()).get("quiet")
+
+
+def findings_on(case, site):
+    with using(site), copied(case) as folder:
+        try:
+            return diagnosed(folder)
+        except UserError:
+            return []
+
+
+def test_the_rows_are_off():
+    findings = findings_on(SYMPTOMS / "filesystem-busy/positive", NO_ROWS)
+    assert errors(findings)
+    assert {finding.symptom for finding in findings} == {None}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("case", list(field_cases("incidents/*")))
+def test_an_incident_with_an_error_line_gets_a_finding_that_quotes_one(case):
+    """Where no line reads as an error, those count that a row knows as one."""
+    findings = findings_on(case, NO_ROWS)
+    quoted = [line.text for finding in findings for line in finding.evidence]
+    if has_error_line(case):
+        assert any(map(ERROR_LINE.search, quoted)), quoted
+    else:
+        assert findings or not errors(findings_on(case, None))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "case",
+    [
+        pytest.param(min((ROOT / "tests/data/incidents").glob("*-control/bundle*")), id="generated"),
+        *field_cases("*/*", is_healthy),
+    ],
+)
+def test_a_healthy_cluster_stays_quiet(case):
+    assert [finding.title for finding in errors(findings_on(case, NO_ROWS))] == []

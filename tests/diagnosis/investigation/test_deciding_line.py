@@ -1,0 +1,176 @@
+"""The deciding line, the look-up of its class, and the trigger, on a unit that no symptom knows."""
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.investigation.faults import parameters
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.incident.changes.model import Change
+from parsers.system.service_files import configurations
+from tests.diagnosis.investigation.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result
+
+SECOND_10 = 1795399510  # 02:05:10
+FULL = "$ df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/sda1 9G 1G 8G 12% /\n/dev/sda2 9G 9G 0 99% /data\n"
+MISMATCH = "cannot load /etc/books/tls.crt: key values mismatch"
+
+
+@pytest.fixture
+def opened(tmp_path):
+    return opener(tmp_path)
+
+
+def exits(*said):
+    return failed_start(*(f"ledgerd[7]: {words}" for words in said), EXITED.format("1/FAILURE"))
+
+
+def job(name, second=10, *logged):
+    lines = f"systemd[1]: Starting {name}.service - Job...", *logged, f"systemd[1]: Finished {name}.service - Job."
+    return "".join(line(second, text) for text in lines)
+
+
+def edited(path):
+    return f"# ha-report: paths\n-rw-r--r--\tuid=0(root)\tgid=0(root)\t{SECOND_10}\t{SECOND_10}\t5\t-\t{path}\n"
+
+
+def culprits(heading, *lines):
+    return "\n".join(("# ha-report: culprits", f"==> {heading}", *lines, ""))
+
+
+@pytest.mark.parametrize(
+    ("said", "headline"),
+    [
+        (["INFO the ledger is of another year"], "the ledger is of another year"),
+        (["KeyError: 'BOOKS_URL'"], "BOOKS_URL is not set"),
+        (["cannot open /etc/books/rates:", "Permission denied"], "permission to use /etc/books/rates"),
+        (["stats: Connection refused, continuing", "FATAL ledger is corrupt"], "ledger is corrupt"),
+        (["invalid year in ledger", "cannot remove /run/books.pid: No such file or directory"], "invalid year"),
+        (['password authentication failed for user "till"', 'User "till" has an expired password'], "has expired"),
+        (["illegal keyword at line 2 of /etc/books.d/a.conf.bak"], "the leftover copy /etc/books.d/a.conf.bak"),
+        (["syntax error in /etc/books/a.conf line 3"], "it rejects line 3 of /etc/books/a.conf"),
+        ([f"FATAL {'while opening the books: ' * 7}ledger is corrupt"], "ledger is corrupt"),
+        (
+            ["Traceback (most recent call last):", '  File "/opt/old.py", line 1', "ImportError: no"],
+            "/opt/old.py: ImportError",
+        ),
+        ([], "it exited with status 1"),
+    ],
+)
+def test_the_deciding_line_makes_a_short_headline(opened, said, headline):
+    title = first_of(opened(exits(*said))).title
+    assert headline in title
+    assert len(title) <= LONGEST_HEADLINE
+
+
+@pytest.mark.parametrize(
+    ("said", "files", "headline"),
+    [
+        (
+            "cannot write /data/books/a: No space left on device",
+            {"disks_txt": FULL, "culprits_txt": culprits("space /data", "100\t/data", "90\t/data/dumps")},
+            "/data is full, mostly because of /data/dumps",
+        ),
+        (
+            "cannot lock /data/a.lock: Resource temporarily unavailable",
+            {"culprits_txt": culprits("locks", "77 backup /data/a.lock")},
+            "backup holds the lock on /data/a.lock",
+        ),
+        (
+            "cannot open /opt/now/a: No such file or directory",
+            {"paths_txt": "# ha-report: paths\nmissing\t/opt/now\n", "culprits_txt": culprits("links", "/opt/now\tv1")},
+            "the target of the link /opt/now is missing",
+        ),
+        (
+            "connect to 192.0.2.9:5432: Connection refused",
+            {"iptables_txt": "*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -p tcp -m tcp --dport 5432 -j REJECT\nCOMMIT\n"},
+            "a firewall rule blocks its connection to 5432",
+        ),
+    ],
+)
+def test_the_look_up_names_the_culprit(opened, said, files, headline):
+    finding = first_of(opened(exits(said), **files))
+    assert headline in finding.title
+    assert said in finding.deciding.proof[0].text
+
+
+def test_the_job_that_ran_when_the_file_changed_is_the_trigger(opened):
+    finding = first_of(
+        opened(job("renew") + job("mailer", 20) + exits(MISMATCH), paths_txt=edited("/etc/books/tls.crt"))
+    )
+    assert "after renew.service changed tls.crt: its certificate does not match its key" in finding.title
+
+
+def test_of_two_jobs_at_that_time_neither_is_named(opened):
+    finding = first_of(opened(job("renew") + job("mailer") + exits(MISMATCH), paths_txt=edited("/etc/books/tls.crt")))
+    assert "after tls.crt was changed" in finding.title
+
+
+def test_a_tool_that_names_the_thing_leads_to_its_job(opened):
+    log = job("sweep", 10, "userdel[5]: delete user 'till'") + exits("cannot get uid for user 'till'")
+    assert "after sweep.service started: the account till does not exist" in first_of(opened(log)).title
+
+
+@pytest.mark.parametrize(("words", "is_trigger"), [("rm /opt/rates", True), ("/opt/rates", False), ("rm /opt", False)])
+def test_a_script_counts_if_it_changes_the_thing(opened, words, is_trigger):
+    log = line(10, "CRON[5]: (root) CMD (/usr/local/bin/tidy)") + exits("open /opt/rates/a: No such file or directory")
+    title = first_of(opened(log, culprits_txt=culprits("job tidy", words))).title
+    assert ("after the cron job tidy ran" in title) == is_trigger
+
+
+def test_a_job_that_changed_the_data_of_a_stopped_service_is_undone_first(opened):
+    changed = culprits("changed", f"{SECOND_10 - 5}\t/var/lib/books")
+    finding = first_of(opened(job("tidy", 5) + exits("FATAL snapshot doesn't exist"), culprits_txt=changed))
+    assert "tidy.service" in finding.remedy[0]
+
+
+@pytest.mark.parametrize(("second", "is_trigger"), [(10, True), (40, False)])
+def test_a_command_counts_only_before_the_first_failure(opened, second, is_trigger):
+    typed = line(second, "sudo[5]:  ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/timeout 9 cp /root/a /etc/books/tls.crt")
+    log = typed + exits(MISMATCH) if is_trigger else exits(MISMATCH) + typed
+    assert ("after ann changed" in first_of(opened(log + result(50, "start", "error (failed)"))).title) == is_trigger
+
+
+def test_an_orderly_stop_outweighs_the_errors_before_it(opened):
+    log = result(40, "start", "ok", minute=4) + line(19, "ledgerd[7]: ERROR printer: No route to host")
+    finding = first_of(opened(log + job("rotate", 20, STOPPING) + result(30, "monitor", "not running")))
+    assert "after rotate.service started" in finding.title
+    assert "route" not in finding.title + finding.cause
+
+
+def test_an_invisible_character_in_a_configuration_is_shown():
+    [file] = configurations(["==> /etc/a.conf", "port\u00a0= 1", ""], "f").config_files
+    assert file.lines[0].text == "port<U+00A0>= 1"
+
+
+def test_whoever_changed_the_faulty_file_is_named(opened):
+    typed = line(10, "sudo[5]:  ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/vi /etc/books/a.conf")
+    log = typed + exits("syntax error in /etc/books/a.conf line 3")
+    assert "after ann changed a.conf" in first_of(opened(log, paths_txt=edited("/etc/books/a.conf"))).title
+
+
+def test_a_server_that_was_stopped_is_the_trigger_of_a_refused_connection(opened):
+    log = line(5, "systemd[1]: Stopping rates.service - Rates...") + exits("127.0.0.1:81: Connection refused")
+    assert "after rates.service was stopped" in first_of(opened(log)).title
+
+
+def test_a_suspended_process_explains_a_timeout(opened):
+    listing = "    PID TTY      STAT   TIME COMMAND\n      7 ?        T      0:00 /opt/books/ledgerd\n"
+    assert "ledgerd is suspended" in first_of(opened(result(30, "stop", "Timed Out"), ps_txt=listing)).title
+
+
+@pytest.mark.parametrize(("took_s", "is_cause"), [(9, True), (2, False)])
+def test_a_timeout_below_the_earlier_duration_is_the_cause(opened, monkeypatch, took_s, is_cause):
+    change = Change(SECOND_10 * 10**6, "setting", "changed", "books", "op start", "timeout=60s", "timeout=5s")
+    monkeypatch.setattr(parameters, "changes_of", lambda _incident: (change,))
+    begun = line(50 - took_s, "pacemaker-execd[8]:  info: executing - rsc:books action:start call_id:6", minute=4)
+    log = begun + result(50, "start", "ok", minute=4) + result(0, "stop", "ok") + result(30, "start", "Timed Out")
+    assert ("timeout was lowered from 60 s to 5 s" in first_of(opened(log)).title) == is_cause
+
+
+def test_nothing_is_left_to_stop_on_a_node_that_has_booted(opened):
+    log = line(29, "Filesystem(disk)[7]: ERROR: umount: /srv/books: target is busy") + result(
+        30, "stop", "error"
+    ).replace("books", "disk")
+    log += result(50, "probe", "not running")
+    with opened(log + line(0, "kernel: Linux version 6.1.0-13-amd64 (a@b) (gcc 12) #1 SMP", minute=7)) as incident:
+        [finding] = [each for each in findings_of(incident) if each.symptom]
+    assert "node02 has booted since" in " ".join(finding.remedy)

@@ -1,0 +1,56 @@
+"""The confidence of a finding is that in the cause: where the text leaves the cause open, nothing is certain."""
+
+import re
+
+import pytest
+
+from ha_report.diagnosis.rule_definition import OPEN_CAUSE
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from reports.summary.headline import finding_verdict
+from tests.support.incidents import diagnosed
+from tests.support.small_cases import NAMES, findings_on
+
+# How texts say that the reason is elsewhere or unknown.
+LEFT_OPEN = re.compile(
+    r"\b(?:has|have|names?|for) the reason\b|\breason is (?:in|below|not in)\b|\b(?:shows?|says?|tells?) (?:why\b|which it was|how it failed)"
+    r"|No line in these files|which ha-report does not know|crashed, froze, or lost power|lines? (?:just )?before (?:this|that)[^.]* shows? (?:what|which)"
+)
+
+
+@pytest.mark.xdist_group("cases")
+def test_no_finding_is_certain_that_leaves_its_cause_open():
+    texts = [(each.confidence, f"{each.title} {each.cause}") for name in NAMES for each in findings_on(name)]
+    left_open = [(confidence, text) for confidence, text in texts if LEFT_OPEN.search(text)]
+    assert left_open
+    assert [text for confidence, text in left_open if confidence == "certain"] == []
+
+
+@pytest.mark.parametrize(
+    ("reason", "shown"), [("The ledger is unbalanced", None), ("No space left on device", "likely")]
+)
+def test_a_deciding_line_of_no_known_class_is_no_cause(tmp_path, reason, shown):
+    (tmp_path / "crm.txt").write_text("primitive books ocf:site:books\n")
+    (tmp_path / "messages").write_text(
+        "Nov 23 02:01:36 node01 pacemaker-controld[94]:  notice:"
+        f" Result of start operation for books on node01: error ({reason})\n"
+    )
+    finding = diagnosed(tmp_path)[0]
+    assert (finding.confidence, finding_verdict(finding).confidence) == ("likely", shown)
+
+
+def test_no_row_is_certain_that_leaves_its_cause_open():
+    certain = [row for row in (*daemon_symptoms(), *symptoms()) if row.confidence_with({}) == "certain"]
+    assert [row.id for row in certain if LEFT_OPEN.search(f"{row.title} {row.cause}")] == []
+
+
+def test_a_row_whose_message_can_state_the_cause_leaves_it_open_without_these_words():
+    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {OPEN_CAUSE, "likely"}
+
+
+@pytest.mark.parametrize(("reason", "confidence"), [(": No space left on device", "certain"), ("", "likely")])
+def test_a_message_that_states_the_cause_itself_proves_it(tmp_path, reason, confidence):
+    (tmp_path / "corosync.log").write_text(
+        f"Apr 06 17:56:17 node01 corosync[6423]:   [MAIN  ] Couldn't store new ring id 5 to stable storage{reason}\n"
+    )
+    [finding] = diagnosed(tmp_path)
+    assert (finding.symptom, finding.confidence) == ("corosync-cannot-write", confidence)

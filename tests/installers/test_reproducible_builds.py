@@ -1,0 +1,81 @@
+"""Wheel and sdist are the same bytes whoever builds them, and the locked versions are proved by hashes."""
+
+import hashlib
+import os
+import re
+import subprocess
+import sys
+import tarfile
+
+import pytest
+
+from tests.support.paths import ROOT
+
+if sys.version_info >= (3, 11):
+    import tomllib
+else:
+    import tomli as tomllib
+
+LOCK = ROOT / "requirements-dev.txt"
+KINDS = ("wheel", "sdist")
+
+
+def built(sources, out, kind, umask):
+    command = [sys.executable, "-m", "build", f"--{kind}", "--no-isolation", "--outdir", out, sources]
+    environment = os.environ | {"SOURCE_DATE_EPOCH": "1795392000", "TZ": f"UTC{umask % 7}"}
+    done = subprocess.run(command, check=False, capture_output=True, text=True, env=environment, umask=umask)
+    assert done.returncode == 0, done.stdout + done.stderr
+    [path] = out.iterdir()
+    return path
+
+
+def digest(path):
+    return path.name, hashlib.sha256(path.read_bytes()).hexdigest()
+
+
+@pytest.fixture(scope="module")
+def first_builds(sources, tmp_path_factory):
+    return {kind: built(sources, tmp_path_factory.mktemp(kind), kind, 0o022) for kind in KINDS}
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.long
+def test_two_builds_give_the_same_bytes(sources, first_builds, tmp_path, kind):
+    assert digest(first_builds[kind]) == digest(built(sources, tmp_path, kind, 0o077))
+
+
+@pytest.mark.long
+def test_whoever_has_the_source_alone_has_what_tells_how_safe_it_is(first_builds):
+    with tarfile.open(first_builds["sdist"]) as tar:
+        names = {name.partition("/")[2] for name in tar.getnames()}
+    assert {"SECURITY.md", "requirements-dev.txt", "LICENSE", "Makefile", "pyproject.toml"} <= names
+    assert "tests/installers/test_reproducible_builds.py" in names
+
+
+def locked():
+    """Return the locked packages: name -> hashes."""
+    found = {}
+    for entry in LOCK.read_text().replace("\\\n", " ").splitlines():
+        if entry and not entry.startswith("#"):
+            found.setdefault(re.split(r"[=\[ ;]", entry)[0].lower().replace("_", "-").replace(".", "-"), []).append(
+                re.findall(r"--hash=sha256:[0-9a-f]{64}", entry)
+            )
+    return found
+
+
+def test_every_locked_package_has_its_version_and_hashes():
+    for name, entries in locked().items():
+        assert all(entries), name
+    assert "://" not in LOCK.read_text()
+
+
+def test_everything_that_is_needed_is_locked():
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
+    needed = [
+        *project["dependencies"],
+        *(requirement for extra in project["optional-dependencies"].values() for requirement in extra),
+    ]
+    names = {
+        re.split(r"[<>=\[ ;]", requirement)[0].lower().replace("_", "-").replace(".", "-") for requirement in needed
+    }
+    assert names - {"ha-report"} <= locked().keys(), "write it anew: make lock"

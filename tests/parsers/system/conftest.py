@@ -1,0 +1,20 @@
+"""Reads a node's files into an incident."""
+
+import pytest
+
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.reading import read_incident
+from tests.parsers.system.node_files import CLUSTER
+
+
+@pytest.fixture
+def read(tmp_path):
+    def read(files):
+        for name, text in {"node01/journal.log": CLUSTER, **files}.items():
+            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+            (tmp_path / name).write_text(text)
+        with read_incident([str(tmp_path)], None, lambda _: None) as (incident, problems):
+            assert problems == []
+            return incident, system_of(incident, "node01")
+
+    return read

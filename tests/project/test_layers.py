@@ -1,0 +1,216 @@
+"""Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row.  No modules import each other."""
+
+import ast
+import re
+from collections import Counter, defaultdict
+from functools import cache
+
+import pytest
+
+from tests.project.product_modules import SOURCES, module_of
+from tests.support.paths import ROOT
+
+# From the bottom up.  The most specific name counts: ha_report.incident is not ha_report.
+LAYERS = (
+    ("ha_report",),
+    (
+        "ha_report.errors",
+        "ha_report.times",
+        "ha_report.translation",
+        "ha_report.processes",
+        "ha_report.interpolation",
+    ),
+    ("ha_report.files",),
+    ("ha_report.incident", "ha_report.demo", "ha_report.knowledge"),
+    ("ha_report.placement",),
+    ("ha_report.diagnosis", "parsers", "collectors", "reports"),
+    ("ha_report.sources", "ha_report.audit"),
+    ("ha_report.reading", "ha_report.masking", "ha_report.knowledge_check"),
+    ("ha_report.notebook", "ha_report.reporting"),
+    ("ha_report.fleet",),
+    ("ha_report.assistant",),
+    ("ha_report.commands",),
+    ("ha_report.__main__",),
+)
+# The same inside the diagnosis; each folder of rules stands by itself.
+DIAGNOSIS = (
+    ("advice", "findings.fact_sentences", "claims.subjects"),
+    ("rule",),
+    ("investigation",),
+    ("why.remedies", "findings.from_explanation", "findings.equal_failures", "checks"),
+    ("reason_chain",),
+    ("impact", "claims.explained_outages", "claims.resolved", "why.placement_answers"),
+    ("findings.from_failures", "claims.graph", "claims.ranking"),
+    ("claims.link_wording", "claims.recurrences"),
+    tuple(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py")),
+    ("rules",),
+    ("engine",),
+    ("chosen_cluster", "why.failure_causes", "rule_summaries", "trace"),
+)
+INSIDE = {f"ha_report.diagnosis.{name}": height for height, names in enumerate(DIAGNOSIS) for name in names}
+HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
+
+
+def layer_of(module, heights):
+    """Return the longest name in `heights` that `module` is or lies in; None for other people's packages."""
+    parts = module.split(".")
+    names = (".".join(parts[:length]) for length in range(len(parts), 0, -1))
+    return next((name for name in names if name in heights), None)
+
+
+@cache
+def imports_of(source):
+    """Return the modules that a source imports, also inside functions; names of a package count as its modules."""
+    names = []
+    for node in ast.walk(ast.parse(source)):
+        if isinstance(node, ast.Import):
+            names += (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            names += (f"{node.module}.{alias.name}" for alias in node.names)
+    return names
+
+
+def wrong_imports(module, source):
+    return [name for name in imports_of(source) if any(points_up(module, name, each) for each in (HEIGHTS, INSIDE))]
+
+
+def points_up(module, imported, heights):
+    layer, other = layer_of(module, heights), layer_of(imported, heights)
+    return layer and other and other != layer and heights[other] >= heights[layer]
+
+
+def test_each_part_of_the_diagnosis_has_a_layer():
+    modules = (module_of(path) for path in SOURCES if path.name != "__init__.py")
+    inside = (module for module in modules if module.startswith("ha_report.diagnosis."))
+    assert [module for module in inside if layer_of(module, INSIDE) is None] == []
+
+
+def test_imports_point_down():
+    wrong = {module_of(path): wrong_imports(module_of(path), path.read_text()) for path in SOURCES}
+    assert len(wrong) > 100
+    assert {module: names for module, names in wrong.items() if names} == {}
+
+
+def cycles_in(imports):
+    """Return the sets of modules that import each other, directly or not; `imports` has those of each module."""
+
+    def reached_from(module):
+        reached, waiting = set(), [module]
+        while waiting:
+            new = imports[waiting.pop()] - reached
+            reached |= new
+            waiting += new
+        return reached
+
+    reached = {module: reached_from(module) for module in imports}
+    cycles = (frozenset(other for other in reached[module] if module in reached[other]) for module in imports)
+    return set(filter(None, cycles))
+
+
+def test_no_modules_import_each_other():
+    """Imports inside functions and for annotations count, too."""
+    names = {module_of(path): imports_of(path.read_text()) for path in SOURCES}
+    modules = {
+        module: {name if name in names else name.rpartition(".")[0] for name in imported}
+        for module, imported in names.items()
+    }
+    assert cycles_in({module: (imported & names.keys()) - {module} for module, imported in modules.items()}) == set()
+
+
+def test_a_cycle_is_found():
+    assert cycles_in({"a": {"b"}, "b": {"c", "d"}, "c": {"a"}, "d": set(), "e": {"a"}}) == {frozenset("abc")}
+
+
+def test_no_module_has_more_than_400_lines():
+    others = [
+        path for folder in ("tests", "benchmarks", "installers", "tools") for path in (ROOT / folder).rglob("*.py")
+    ]
+    assert [path for path in (*SOURCES, *others) if path.read_bytes().count(b"\n") > 400] == []
+
+
+@pytest.mark.parametrize(
+    ("module", "source"),
+    [
+        ("ha_report.incident.model.core", "from ha_report.diagnosis import engine"),
+        ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
+        ("ha_report.diagnosis.claims.ranking", "from ha_report.diagnosis.rules.nodes import lost_nodes"),
+        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from ha_report.diagnosis.rules.network import split_brain"),
+        ("parsers.read", "from collectors.archives.unpack import unpack"),
+        ("parsers.status.text", "def read():\n    import ha_report.commands.main"),
+        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from reports import terminal"),
+    ],
+)
+def test_a_wrong_import_is_found(module, source):
+    assert len(wrong_imports(module, source)) == 1
+
+
+TIME_FORMATS = {"clock", "date_and_clock", "TimeWord", "strftime", "isoformat"}
+WINDOW_SEARCHES = {"between", "any_between", "logged_by", "logged_about", "failures_between", "lines_between"}
+TAKE_A_SPAN = {"during", "logged_during", "episodes_during"}
+# Their subject is the times of the files themselves, for which there are no facts.
+ABOUT_TIMES = ("nodes/clock_skew.py", "setup/missing_logs.py")
+
+
+def own_history_in(source):
+    """Yield where a rule formats a time, searches by a window of its own, or words an impact itself."""
+    for name in imports_of(source):
+        if name.rpartition(".")[2] in TIME_FORMATS | WINDOW_SEARCHES or ".wording.times." in name:
+            yield name
+    for call in (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Call)):
+        function = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
+        is_widened = function in TAKE_A_SPAN and any(isinstance(node, ast.BinOp) for node in ast.walk(call))
+        is_impact = function == "Part" and "Aspect.IMPACT" in ast.unparse(call)
+        if is_widened or is_impact or function in TIME_FORMATS | WINDOW_SEARCHES:
+            yield ast.unparse(call)
+
+
+def test_rules_leave_times_and_impact_to_the_facts():
+    folder = ROOT / "ha_report/diagnosis/rules"
+    found = {path.relative_to(folder).as_posix(): [*own_history_in(path.read_text())] for path in folder.rglob("*.py")}
+    assert all(found.pop(name) for name in ABOUT_TIMES)
+    assert {name: places for name, places in found.items() if places} == {}
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "from ha_report.incident.wording.phrases import clock as at",
+        "finding.time.strftime('%T')",
+        "event_lookups.between(events, first, last)",
+        "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",
+        "Part(Aspect.IMPACT, Phrase('It moved.'))",
+    ],
+)
+def test_a_rule_with_a_history_of_its_own_is_found(source):
+    assert len([*own_history_in(source)]) == 1
+
+
+def test_tolerances_in_time_stand_in_one_module():
+    length = re.compile(r"^([A-Z_, ]+) = .*(?:\d \* SECOND|timedelta\()", re.MULTILINE)
+    units = {"MICROSECOND", "MINUTE", "HOUR", "DAY", "YEAR"}
+    checked = (path for path in SOURCES if path.name != "tolerances.py" and path.parent.name != "assistant")
+    names = {
+        (path.name, name) for path in checked for row in length.findall(path.read_text()) for name in row.split(", ")
+    }
+    assert {(file, name) for file, name in names if name.lstrip("_") not in units} == set()
+
+
+def test_no_two_public_classes_share_a_name():
+    names = Counter(
+        name for path in SOURCES for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(), re.MULTILINE)
+    )
+    assert len(names) > 100
+    assert [name for name, count in names.items() if count > 1] == []
+
+
+def confusable(names):
+    """Return the groups of names that differ only by a plural or by the order of their words."""
+    groups = defaultdict(set)
+    for name in names:
+        groups[frozenset(word.removesuffix("s") for word in name.split("_"))].add(name)
+    return [group for group in groups.values() if len(group) > 1]
+
+
+def test_no_two_modules_differ_by_a_plural_or_by_word_order():
+    assert confusable(["lost_nodes", "node_lost", "nodes"]) == [{"lost_nodes", "node_lost"}]
+    assert confusable(path.stem for path in SOURCES) == []

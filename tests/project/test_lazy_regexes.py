@@ -1,0 +1,22 @@
+"""An expression that is compiled at its first use would otherwise show a typing error only to a user."""
+
+import subprocess
+import sys
+
+from tests.project.product_modules import SOURCES, module_of
+
+COMPILE_ALL = """
+import gc, importlib, sys
+from ha_report.files.safe_regex import when_used
+for module in sys.argv[1:]:
+    importlib.import_module(module)
+kind = type(when_used(""))
+print(len([each.search for each in gc.get_objects() if type(each) is kind]))
+"""
+
+
+def test_every_expression_compiles():
+    modules = [module_of(path) for path in SOURCES if b"when_used" in path.read_bytes()]
+    done = subprocess.run([sys.executable, "-c", COMPILE_ALL, *modules], check=False, capture_output=True, text=True)
+    assert done.stderr == ""
+    assert int(done.stdout) > 500

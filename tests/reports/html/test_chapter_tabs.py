@@ -1,0 +1,104 @@
+"""Several incidents in one report: a tab for each."""
+
+from datetime import timedelta
+
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from reports.content.build_report import build_report
+from reports.html.page import MOST_FINDINGS, findings_below, render
+from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none, of_rule
+from tests.reports.samples import WEB
+
+LOST = of_rule(
+    NO_ROUTE, "node-lost", title="node02 was lost", resource=None, time=NO_ROUTE.time + timedelta(minutes=40)
+)
+OLD = NO_ROUTE.time - timedelta(days=3)
+STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", title="still listed", time=OLD)
+
+
+def report(*findings):
+    return build_report(nic_none(), findings, version=VERSION)
+
+
+def test_the_first_finding_leads_and_the_others_follow_the_latest_first():
+    made = report(WEB, NO_ROUTE, LOST)
+    assert [chapter.name for chapter in made.chapters] == ["web", "node02 lost", "r_ip"]
+    assert made.chapters[0].verdict == made.verdict
+
+
+def test_one_incident_needs_no_tabs():
+    soon = WEB._replace(time=NO_ROUTE.time + timedelta(minutes=1))
+    html = render(report(NO_ROUTE, soon))
+    assert '<nav class="incidents"' not in html
+    assert html.count("web died") > 0
+
+
+def test_each_headline_stands_on_the_page_once_and_not_among_the_other_findings():
+    made = report(WEB, NO_ROUTE)
+    html = render(made)
+    assert made.findings_below == ()
+    assert '<h1 id="sentence">web died</h1>' in html
+    assert f'<h2 class="headline" id="sentence-2">{NO_ROUTE.title}</h2>' in html
+    assert html.count('href="#incident-2"') == 1
+
+
+def test_an_error_without_a_time_belongs_to_the_first_incident():
+    timeless = WEB._replace(title="wrong key", time=None)
+    first, second = report(NO_ROUTE, timeless, LOST).chapters
+    assert (first.others, second.others) == ((timeless,), ())
+
+
+def test_a_failure_from_before_the_logs_never_leads():
+    running = [ResourceState("r_ip", role="Started", node="node02")]
+    nodes = [NodeState("node02", "online")]
+    made = incident(
+        inputs=[log("a", "node02")],
+        failed_operations=[FAILED_START._replace(time=OLD)],
+        nodes=nodes,
+        resources=running,
+        snapshots=[Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes, resources=running)],
+    )
+    made = build_report(made, [STILL_LISTED], version=VERSION)
+    assert (
+        made.verdict.sentence
+        == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but no log for this period was read"
+    )
+    assert made.older == (STILL_LISTED,)
+    assert "Older, still recorded:" in render(made)
+
+
+def test_the_page_has_cards_for_the_most_important_findings_only():
+    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MOST_FINDINGS + 9)]
+    html = render(report(NO_ROUTE, *many))
+    assert html.count('<details class="finding"') == MOST_FINDINGS
+    assert "9 more findings are in report.json." in html
+
+
+def test_another_error_says_where_its_resource_runs_now():
+    made = report(NO_ROUTE, WEB._replace(resource="r_ip", time=NO_ROUTE.time))
+    html = render(made)
+    assert "It runs on node01." in html
+    assert "It runs on" not in render(report(NO_ROUTE, WEB._replace(time=NO_ROUTE.time)))
+
+
+def test_there_are_six_tabs_at_most():
+    errors = [WEB._replace(resource=f"web{hour}", time=WEB.time + timedelta(hours=hour)) for hour in range(8)]
+    assert [chapter.name for chapter in report(*errors).chapters] == ["web0", "web7", "web6", "web5", "web4", "web3"]
+
+
+def test_the_tab_of_a_split_brain_names_no_node():
+    assert [chapter.name for chapter in report(WEB, of_rule(LOST, "split-brain")).chapters] == [
+        "web",
+        "split brain",
+    ]
+
+
+def test_older_failures_are_errors_and_listed_failures_from_before_the_logs():
+    error, listed = WEB._replace(time=OLD), STILL_LISTED._replace(resource="db")
+    warning = WEB._replace(severity="warning", resource="mail", time=OLD)
+    assert report(NO_ROUTE, error, warning, listed, LOST).older == (error, listed)
+
+
+def test_an_older_failure_to_which_the_headline_links_has_a_card_however_many_findings_there_are():
+    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MOST_FINDINGS + 2)]
+    old = STILL_LISTED._replace(resource="db")
+    assert findings_below(report(NO_ROUTE, *many, old)).shown == [*many[:MOST_FINDINGS], old]

@@ -1,0 +1,168 @@
+"""The postmortem, from the files of small incidents."""
+
+import re
+from collections import defaultdict
+
+import pytest
+
+from ha_report import demo
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.results.finding import Claim
+from ha_report.incident.wording.times import for_how_long
+from ha_report.reading import read_incident
+from reports.content.build_report import build_report
+from reports.postmortem.as_markdown import render
+from reports.postmortem.build_postmortem import MOST_LINES
+from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
+from tests.support.paths import ROOT
+
+CONFIGURATION = """\
+node 1: node01
+node 2: node02
+primitive web ocf:heartbeat:Dummy op monitor interval=10s
+property cib-bootstrap-options: stonith-enabled=false cluster-name=shop
+"""
+
+
+def line(clock, node, text, program="controld"):
+    return f"2026-11-23T02:{clock}.000000+00:00 {node} pacemaker-{program}[9]:  notice: {text}\n"
+
+
+def result(clock, operation, node, outcome="ok"):
+    return line(clock, node, f"Result of {operation} operation for web on {node}: {outcome}")
+
+
+FAILOVER = (
+    result("00:00", "start", "node01"),
+    line("10:00", "node02", "Node node01 state is now lost"),
+    result("10:04", "start", "node02"),
+    line("11:00", "node02", "Node node01 state is now member"),
+    line("11:02", "node02", "Actions: Move       web   ( node02 -> node01 )", "schedulerd"),
+    result("11:03", "stop", "node02"),
+    result("11:05", "start", "node01"),
+)
+EXPIRED = (
+    result("00:00", "start", "node01"),
+    result("01:00", "monitor", "node01", "not running"),
+    result("01:01", "stop", "node01"),
+    result("01:02", "start", "node01"),
+    "2026-11-23T02:30:00.000000+00:00 node01 web(web)[7]: ERROR: depth=0; verify error:num=10:certificate has expired\n",
+    result("30:00", "monitor", "node01", "error"),
+    result("30:01", "stop", "node01"),
+    result("30:02", "start", "node01", "error"),
+    line("30:03", "node01", "web cannot run on node01 due to reaching migration threshold (clean up resource to allow again)", "schedulerd"),
+)  # fmt: skip
+
+
+def report_of(source):
+    with read_incident((str(source),), None, lambda *_: None) as (incident, _):
+        return build_report(incident, findings_of(incident), version=VERSION)
+
+
+@pytest.fixture
+def sections(tmp_path):
+    """Returns the text under each heading of the postmortem on a log and a configuration."""
+
+    def read(lines, configuration=CONFIGURATION):
+        (tmp_path / "messages").write_text("".join(lines))
+        (tmp_path / "crm_configure.txt").write_text(configuration)
+        title, *pieces = re.split(r"^## (.*)\n", render(report_of(tmp_path)), flags=re.MULTILINE)
+        return defaultdict(str, zip(pieces[::2], pieces[1::2], strict=True), title=title)
+
+    return read
+
+
+@pytest.fixture(scope="module")
+def nic():
+    return report_of(demo.path("nic"))
+
+
+def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic):
+    english, japanese = render(nic), render(nic, "ja")
+    assert len(japanese.splitlines()) == len(english.splitlines())
+    assert [text for text in japanese.splitlines() if re.search(r"\b(?:the|was|not)\b", text) and text[0] != ">"] == []
+
+
+def test_without_an_incident_there_is_only_a_summary():
+    assert re.findall("^## (.*)", render(build_report(quiet(), [], version=VERSION)), re.MULTILINE) == ["Summary"]
+
+
+def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(sections):
+    fenced = line(
+        "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
+    )
+    found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
+    assert "Service was interrupted for" in found["Summary"]
+    assert "web was down for" in found["Impact"]
+    assert re.findall(r"\| (\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
+    assert "To fence a server is" in found["Timeline"]
+    assert found["Cause"].strip() == "The records do not establish the cause."
+    assert "web moved from node01 to node02" in found["What was done"]
+    assert "What remains" not in found
+
+
+def test_the_cause_is_told_once_and_an_earlier_incident_not_at_all(sections):
+    found = sections(EXPIRED)
+    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*has expired", text)] == ["Summary"]
+    assert re.search("(?m)^> .*has expired", found["Cause"])
+    assert not [text for text in found.values() if "02:01:0" in text]
+    assert "the cause has yet to be corrected" in found["What remains"]
+
+
+def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
+    found = sections([line("10:00", "node02", "Node node01 state is now lost"), line("10:00", "node02", "Quorum lost")])
+    assert found["Impact"].strip() == "The records do not show whether users were affected."
+
+
+def test_the_loss_of_an_idle_node_interrupts_no_service(sections, tmp_path):
+    (tmp_path / "crm_mon.txt").write_text(
+        "Last updated: Mon Nov 23 02:12:00 2026\nCurrent DC: node02 - partition with quorum\n"
+        "2 nodes configured\n1 resource configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
+        " web\t(ocf::heartbeat:Dummy):\tStarted node02\n"
+    )
+    found = sections([result("00:00", "start", "node02"), FAILOVER[1]])
+    assert found["Impact"].strip() == "No service was interrupted."
+    assert found["What remains"].strip() == "node01 is out of the cluster."
+
+
+def test_a_customer_gets_no_step_of_the_remedy(nic):
+    text = render(nic)
+    assert nic.verdict.finding.remedy
+    assert [step for step in nic.verdict.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
+
+
+def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shortened(sections):
+    lines = [result("00:00", "start", "node01")]
+    for minute in range(10, 40):
+        here, there = ("node02", "node01") if minute % 2 else ("node01", "node02")
+        lines += [result(f"{minute}:00", "monitor", here, "not running"), result(f"{minute}:01", "stop", here)]
+        lines.append(result(f"{minute}:02", "start", there))
+    timeline = sections(lines)["Timeline"]
+    times = re.findall(r"\| (\d\S+) \|", timeline)
+    assert (len(times), times[0], times[-1]) == (MOST_LINES, "02:10:00", "02:39:02")
+    assert f"the main {MOST_LINES} of" in timeline
+
+
+def test_the_summary_has_the_error_from_which_the_headline_followed():
+    text = render(report_of(ROOT / "tests/data/units/back-before-the-token"))
+    assert "spool could not stop on node01" in text.partition("## Impact")[0]
+
+
+def test_a_second_cause_on_another_node_follows_the_first():
+    title = "r_ip could not start on node01: the address is in use"
+    first = NO_ROUTE._replace(claim=Claim(faulty="eth1"))
+    second = first._replace(title=title, node="node01", claim=Claim(faulty="192.168.200.50", facts=("failed-1",)))
+    text = render(build_report(nic_none(), [first, second], version=VERSION))
+    assert text.index(NO_ROUTE.title) < text.index("## Impact") < text.index(f"## Cause\n\n{title}.")
+
+
+def test_the_trigger_is_told_without_the_account_of_the_employee():
+    text = render(report_of(demo.path("outage")))
+    assert "oncall" not in text
+    assert all("An administrator changed the owner of /var/lib/shop" in half for half in text.split("## Cause"))
+
+
+def test_rounding_keeps_a_bound_true():
+    assert for_how_long(Bounds(170_000_000, None)) == "for at least 2 min"
+    assert for_how_long(Bounds(0, 130_000_000)) == "for at most 3 min"

@@ -1,0 +1,208 @@
+"""The catalogues are complete, in step with the sources, and every output speaks them."""
+
+import ast
+import re
+import runpy
+
+import pytest
+from babel.messages.mofile import read_mo
+from babel.messages.pofile import read_po
+
+from ha_report import demo
+from ha_report.diagnosis.engine import findings_of
+from ha_report.reading import read_incident
+from reports.content.build_report import build_report
+from reports.exports import report_json
+from reports.html import page as html
+from reports.markdown import ticket
+from reports.terminal import full_view as text
+from reports.text.language import LANGUAGES, language_of
+from tests.reports.html.parsed_page import Page
+from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+from tests.reports.samples import SAMPLES
+from tests.support.paths import ROOT
+
+TOOL = runpy.run_path(str(ROOT / "tools/translations.py"))
+OTHERS = LANGUAGES[1:]
+RULES = sorted((ROOT / "ha_report/diagnosis/rules").rglob("*.py"))
+SPOKEN = {"title", "cause", "remedy", "verify"}  # of a Finding or a Why
+NAMES = re.compile(r"%\((\w+)\)s|\{(\w+)")
+
+
+@pytest.fixture(scope="module", params=OTHERS)
+def language(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def catalogue(language):
+    with TOOL["path_of"](language).open("rb") as file:
+        return read_po(file, locale=language)
+
+
+@pytest.fixture(scope="module")
+def extracted():
+    return TOOL["extracted"]()
+
+
+def texts_of(catalogue):
+    return {hashable(message.id): hashable(message.string) for message in catalogue if message.id}
+
+
+def hashable(message):
+    return tuple(message) if isinstance(message, list | tuple) else message or ""
+
+
+def test_the_catalogue_has_what_the_sources_say_and_nothing_else(catalogue, extracted):
+    """Otherwise: make translations."""
+    assert set(texts_of(catalogue)) == set(texts_of(extracted))
+
+
+def test_nothing_is_left_untranslated_or_doubtful(catalogue):
+    assert [message.id for message in catalogue if message.id and not TOOL["is_translated"](message)] == []
+    assert [message.id for message in catalogue if message.id and message.fuzzy] == []
+    assert len(texts_of(catalogue)) > 1000
+
+
+def test_what_is_read_is_what_was_translated(catalogue, language):
+    """Otherwise: make translations."""
+    with TOOL["path_of"](language).with_suffix(".mo").open("rb") as file:
+        compiled = texts_of(read_mo(file))
+    assert compiled == {key: value for key, value in texts_of(catalogue).items() if value}
+
+
+def names_in(texts):
+    found = {
+        entry or other
+        for text in ([texts] if isinstance(texts, str) else texts)
+        for entry, other in NAMES.findall(text)
+    }
+    return found - {"count", "num"}  # English says "once", and "it is" of one thing
+
+
+def test_every_translation_names_what_the_original_names(catalogue):
+    wrong = {
+        key: value
+        for key, value in texts_of(catalogue).items()
+        if names_in(key) != names_in(value) or len(re.findall(r"\{", str(value))) != str(value).count("}")
+    }
+    assert wrong == {}
+
+
+def test_japanese_has_no_blanks_around_names(catalogue):
+    """Japanese puts none between words, and a name within a sentence is one of them."""
+    texts = [text for value in texts_of(catalogue).values() for text in ([value] if isinstance(value, str) else value)]
+    blank = re.compile(r"[\u3040-\u30ff\u4e00-\u9fff] +(?:\{|%\()|(?:\}|\)s) +[\u3040-\u30ff\u4e00-\u9fff]")
+    assert [text for text in texts if blank.search(text)] == []
+
+
+def parts_of(node):
+    """Return what a call is given, and what a formatted string is made of."""
+    return list(ast.walk(node))[1:] if isinstance(node, ast.Call | ast.JoinedStr) else []
+
+
+def unspoken(path):
+    """Yield the lines of texts that a rule says, and that no language could say otherwise."""
+    for node in ast.walk(ast.parse(path.read_text())):
+        if isinstance(node, ast.keyword) and node.arg in SPOKEN:
+            inside = {id(below) for entry in ast.walk(node.value) for below in parts_of(entry)}
+            yield from (
+                f"{path.name}:{text.lineno}"
+                for text in ast.walk(node.value)
+                if id(text) not in inside and is_sentence(text)
+            )
+
+
+def is_sentence(node):
+    if isinstance(node, ast.JoinedStr):
+        node = node.values[0]
+    return (
+        isinstance(node, ast.Constant)
+        and isinstance(node.value, str)
+        and not node.value.startswith("$ ")
+        and " " in node.value
+        and re.search("[A-Za-z]", node.value) is not None
+    )
+
+
+@pytest.mark.parametrize("path", RULES, ids=lambda path: path.stem)
+@pytest.mark.sample(quick=0.1)
+def test_all_that_a_rule_says_can_be_said_in_another_language(path):
+    assert list(unspoken(path)) == []
+
+
+def test_a_sentence_that_is_no_phrase_is_found(tmp_path):
+    path = tmp_path / "rule_definition.py"
+    path.write_text('Why(title="It failed", cause=Phrase("It is gone"), remedy=(Phrase("Do this:"), "$ crm_mon -1"))')
+    assert list(unspoken(path)) == ["rule_definition.py:1"]
+
+
+@pytest.fixture(scope="module", params=demo.SAMPLES)
+def report(request):
+    with read_incident((str(demo.path(request.param)),), None, lambda *_: None) as (incident, _):
+        return build_report(incident, findings_of(incident), version=VERSION)
+
+
+def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report, language):
+    say = language_of(language)
+    texts = [text for entry in report.findings for text in (entry.title, entry.cause, *entry.remedy, *entry.verify)]
+    texts += [step.sentence for step in report.story]
+    unknown = [
+        piece.text for text in texts if not text.startswith("$ ") for piece in say.pieces(text) if not piece.known
+    ]
+    assert len(texts) > 20
+    assert unknown == []
+
+
+def test_the_page_the_markdown_and_the_terminal_speak_japanese_and_the_json_english(report):
+    before = report_json.render(report)
+    page = Page(html.render(report, "ja"))
+    assert [attrs["lang"] for attrs in page.of("html")] == ["ja"]
+    for output in (
+        page.texts["h1"],
+        ticket.render(report, "ja"),
+        "\n".join(text.lines(report, colour=False, language="ja")),
+    ):
+        assert re.search("[ぁ-ん]", output)
+    assert report_json.render(report) == before
+    assert not re.search("[ぁ-ん]", before)
+
+
+def test_the_commands_are_the_same_in_every_language():
+    report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
+    command = "crm_resource --cleanup --resource r_ip --node node02"
+    for language in LANGUAGES:
+        assert f"<code>{command}</code>" in re.sub("</?span.*?>", "", html.render(report, language))
+        assert command in ticket.render(report, language)
+
+
+def test_what_only_english_has_is_marked_as_english():
+    page = html.render(build_report(nic_none(), [NO_ROUTE], version=VERSION), "ja")
+    assert f'<h1 id="sentence"><span lang="en">{NO_ROUTE.title}</span></h1>' in page
+    assert 'lang="en"' not in html.render(build_report(nic_none(), [NO_ROUTE], version=VERSION)).split("<body")[1]
+
+
+@pytest.mark.parametrize("name", SAMPLES)
+def test_every_incident_can_be_told_in_japanese(name):
+    report = build_report(*SAMPLES[name](), version=VERSION)
+    page = Page(html.render(report, "ja"))
+    assert (page.unbalanced, page.stack) == ([], [])
+    assert ticket.render(report, "ja")
+    assert all("\x1b" not in line for line in text.lines(report, colour=False, language="ja"))
+
+
+@pytest.mark.lab
+@pytest.mark.long
+def test_every_finding_of_the_lab_is_told_in_every_language(lab_captures, language):
+    say = language_of(language)
+    unknown = {}
+    for folder in sorted(path for path in lab_captures.iterdir() if path.is_dir()):
+        with read_incident((str(folder),), None, lambda *_: None) as (incident, _):
+            for entry in findings_of(incident):
+                texts = [
+                    text
+                    for text in (entry.title, entry.cause, *entry.remedy, *entry.verify)
+                    if not text.startswith("$ ")
+                ]
+                unknown |= {piece.text: folder.name for text in texts for piece in say.pieces(text) if not piece.known}
+    assert unknown == {}

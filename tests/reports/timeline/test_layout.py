@@ -1,0 +1,182 @@
+import re
+from dataclasses import replace
+
+import pytest
+
+from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from reports.content.build_report import build_report
+from reports.content.report_data import Bar, Lane, Mark
+from reports.html.page import render
+from reports.timeline.layout import TimelineLayout, duration_text, ticks
+from reports.timeline.marks import GRAVITY
+from tests.incident.facts.fact_references import NO_FACTS
+from tests.reports.incidents import (
+    BEGIN,
+    BEGIN_US,
+    VERSION,
+    event,
+    incident,
+    nic_none,
+)
+from tests.reports.timeline.timelines import second, start, stop, timeline_of
+
+
+@pytest.mark.parametrize(
+    ("seconds", "labels"),
+    [
+        (0.01, ["02:01:00.000", "02:01:00.002", "02:01:00.004"]),
+        (13, ["02:01:00", "02:01:02", "02:01:04"]),
+        (3 * 3600, ["02:30", "03:00", "03:30"]),
+        (3 * 86_400, ["11-23 12:00", "11-24 00:00", "12:00"]),
+        (90 * 86_400, ["2026-12-03", "2026-12-17", "2026-12-31"]),
+    ],
+)
+def test_ticks_are_round_and_tell_the_date_where_it_is_new(seconds, labels):
+    assert [tick.label for tick in ticks(BEGIN, second(seconds))][:3] == labels
+
+
+def test_of_marks_that_would_cover_each_other_the_gravest_stands_for_all():
+    made = timeline_of(nic_none())
+    marks = [
+        Mark(second(30), "transition", (), ()),
+        Mark(second(30.01), "stopped", (), (), 3),
+        Mark(second(33), "change", (), ()),
+    ]
+    shown_marks = TimelineLayout(made, lambda _: None).shown_marks(Lane("transitions", "transitions", (), tuple(marks)))
+    assert [(shown.mark.kind, shown.times) for shown in shown_marks] == [
+        ("transition", 0),
+        ("stopped", 4),
+        ("change", 1),
+    ]
+
+
+def test_lanes_with_long_names_have_the_room_for_them():
+    short = [Lane("node01", "node", (Bar(BEGIN, second(40), "online"),))]
+    assert 'class="card lanes"' in page_with_lanes(*short)
+    assert 'class="card lanes long-names"' in page_with_lanes(*short, short[0]._replace(name="database-01.example.com"))
+
+
+def shown_marks(marks, bars=()):
+    """Return the marks of one lane as they show, in a timeline of 60 seconds."""
+    made = timeline_of(nic_none())._replace(begin=BEGIN, end=second(60))
+    return TimelineLayout(made, lambda _: None).shown_marks(Lane("r_ip", "resource", tuple(bars), tuple(marks)))
+
+
+def failed(at, node="node01", times=1):
+    return Mark(second(at), "failed", (("node", node),), (), times)
+
+
+def test_a_mark_with_a_number_has_room_for_it_before_the_next():
+    assert [shown.times for shown in shown_marks([failed(10), failed(11.2)])] == [1, 1]
+    assert [shown.times for shown in shown_marks([failed(10, times=12), failed(11.2)])] == [13, 0]
+
+
+def test_a_graver_mark_draws_in_those_that_it_would_cover():
+    """The change joins the transition, and stands for it; the clean-up is far from the transition, and not from the change."""
+    marks = [Mark(second(at), kind, (), ()) for at, kind in ((10, "transition"), (11, "change"), (11.5, "cleaned"))]
+    assert [(shown.mark.kind, shown.times) for shown in shown_marks(marks)] == [
+        ("transition", 0),
+        ("change", 3),
+        ("cleaned", 0),
+    ]
+
+
+def test_a_failure_tells_its_node_by_a_letter_unless_its_bar_does():
+    [alone] = shown_marks([failed(30)])
+    assert (alone.letter, alone.has_letter) == ("A", True)
+    [covered] = shown_marks([failed(30)], [Bar(second(10), second(50), "started", "node01")])
+    assert (covered.letter, covered.has_letter) == ("A", False)
+    [elsewhere] = shown_marks([failed(30)], [Bar(second(10), second(50), "started", "node02")])
+    assert elsewhere.has_letter
+    [short] = shown_marks([failed(30)], [Bar(second(29.9), second(30.1), "started", "node01")])
+    assert short.has_letter
+
+
+@pytest.mark.parametrize(
+    ("seconds", "text"),
+    [(0.084, "0.08 s"), (4.5, "4.5 s"), (12, "12 s"), (185, "3 min 5 s"), (7_800, "2 h 10 min"), (86_400, "1 d")],
+)
+def test_a_length_of_time_is_told_in_two_units_at_most(seconds, text):
+    assert duration_text(BEGIN, second(seconds)) == text
+
+
+def test_words_from_logs_are_made_visible_in_the_timeline():
+    text = "r\u202e\x1b[2J<b>"
+    events = [start(0, "node01", resource=text), event(30, "x", kind="controller-state")]
+    html = render(build_report(incident(events), [], version=VERSION))
+    begin = html.index('<section id="timeline"')
+    section = html[begin : html.index("</section>", begin)]
+    assert "r\\u202e\\x1b[2J&lt;b&gt;" in section
+    assert not {"\u202e", "\x1b"} & set(section)
+
+
+def test_what_a_single_snapshot_shows_has_a_width_that_can_be_seen():
+    shown = [
+        Snapshot(
+            f"{on}.txt", "crm_mon-text", BEGIN_US + number * 60_000_000,
+            nodes=[NodeState(node, "online") for node in ("node01", "node02")], resources=[ResourceState("r", None, "Started", on)],
+        )
+        for number, on in enumerate(("node01", "node02"))
+    ]  # fmt: skip
+    made = timeline_of(incident(snapshots=shown, nodes=shown[0].nodes, resources=shown[0].resources))
+    [first, second_] = made.resources[0].bars
+    assert (first.node, second_.node, first.begin == first.end) == ("node01", "node02", True)
+    assert TimelineLayout(made, lambda _: None).box(first).width == "16"
+
+
+def test_a_lane_that_shows_two_bars_at_once_is_higher_and_each_has_half_of_it():
+    events = [start(0, "node01"), start(10, "node02"), stop(20, "node01"), event(30, "x", kind="controller-state")]
+    made = timeline_of(incident(events))
+    layout, [lane] = TimelineLayout(made, lambda _: None), made.resources
+    height = layout.height(lane.bars)
+    boxes = [layout.box(state, height) for state in lane.bars]
+    assert height > layout.height(lane.bars[-1:])
+    assert boxes[0].y + boxes[0].height <= boxes[1].y
+    assert boxes[2].height == height
+
+
+STATES = ("online", "starting", "standby", "maintenance", "shutdown", "offline", "lost", "unclean", "fenced", "cut-off",
+          "silent", "started", "promoted", "unpromoted", "part", "apart", "clone", "promoted-twice", "down", "twice",
+          "parted", "busy", "possibly", "unsure", "disabled", "removed")  # fmt: skip
+
+
+def page_with_lanes(*lanes):
+    """Return the section of the timeline with these lanes."""
+    made = build_report(nic_none(), [], version=VERSION)
+    html = render(replace(made, timeline=made.timeline._replace(nodes=lanes, resources=(), cluster=())))
+    return html[html.index('<section id="timeline"') :]
+
+
+@pytest.mark.parametrize("dc", [False, True])
+def test_every_state_is_worded(dc):
+    html = page_with_lanes(
+        *(Lane("n", "node", (Bar(second(30), second(40), state, "node01", dc=dc, number=2),)) for state in STATES)
+    )
+    titles = re.findall(r'<g class="bar .*?<title>(.*?)</title>', html)
+    assert len(titles) == len(STATES)
+    assert [title for title in titles if not re.fullmatch(r"n: \S.*, 02:01:30 – 02:01:40 \(10 s\)", title)] == []
+
+
+def test_every_kind_of_mark_is_worded_drawn_and_explained():
+    names = (
+        "resource",
+        "operation",
+        "node",
+        "result",
+        "reason",
+        "how",
+        "number",
+        "status",
+        "places",
+    )
+    words = tuple((name, f"<{name}>") for name in names)
+    of_kind = dict.fromkeys(GRAVITY, (*words, ("sentence", "<sentence>"))) | dict.fromkeys(NO_FACTS, words)
+    html = page_with_lanes(
+        *(Lane("n", "node", (), (Mark(second(30), kind, of_kind[kind], (), 3, second(35)),)) for kind in GRAVITY)
+    )
+    titles = re.findall(r'<a class="mark .*?<title>(.*?)</title>', html)
+    assert len(titles) == len(GRAVITY)
+    assert [title for title in titles if not re.fullmatch(r"02:01:30 .*&lt;.* · 3 in all until 02:01:35", title)] == []
+    for kind in GRAVITY:
+        assert html.count(f'id="glyph-{kind}"') == 1
+        assert html.count(f'href="#glyph-{kind}"') == 2

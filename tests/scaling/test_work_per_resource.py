@@ -1,0 +1,64 @@
+"""A status with many failed resources takes the same work for each; see also test_work_per_failure.py."""
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from ha_report.diagnosis.engine import findings_of
+from tests.scaling.line_counts import faster_than_linear, lines_run
+from tests.support.incidents import incident_of
+
+HEAD = """Cluster Summary:
+  * Current DC: red (version 2.1.5) - partition with quorum
+  * Last updated: Mon Mar  3 12:00:00 2025
+
+Node List:
+  * Online: [ red blue ]
+"""
+
+
+def status(folder, seconds, state="FAILED red", result="monitor_10000 on red 'error' (1)"):
+    """Write a status in which one resource has failed at each of `seconds`."""
+    shown = (f"  * r{number}\t(ocf:heartbeat:Dummy):\t {state}\n" for number in range(len(seconds)))
+    failed = (
+        f"  * r{number}_{result}: call={number + 5}, status='complete',"
+        f" last-rc-change='Mon Mar  3 11:{second // 60:02}:{second % 60:02} 2025', queued=0ms, exec=10ms\n"
+        for number, second in enumerate(seconds)
+    )
+    folder.mkdir()
+    (folder / "crm_mon.txt").write_text(
+        f"{HEAD}\nFull List of Resources:\n{''.join(shown)}\nFailed Resource Actions:\n{''.join(failed)}"
+    )
+    return folder
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("state", "result"),
+    [
+        ("FAILED red", "monitor_10000 on red 'error' (1)"),
+        ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
+        ("Stopped", "start_0 on red 'not installed' (5)"),
+        ("Started blue", "monitor_10000 on red 'not running' (7)"),
+    ],
+)
+def test_failed_resources_are_not_compared_each_with_all(state, result, tmp_path):
+    def work(count):
+        folder = status(tmp_path / str(count), [0] * count, state, result)
+        with lines_run() as counts:
+            assert CliRunner().invoke(main, ["show", str(folder)]).exit_code == 0
+            assert CliRunner().invoke(main, ["analyze", "-q", "-o", f"{folder}.out", str(folder)]).exit_code == 0
+        return counts
+
+    work(2)  # fills the caches of the process
+    assert faster_than_linear(work(30), work(120), least=5000) == {}
+
+
+def test_of_many_resources_that_failed_within_a_minute_the_first_are_named_and_the_others_counted(tmp_path):
+    with incident_of(status(tmp_path / "in", [0] * 10 + [50, 100, 200])) as incident:
+        causes = {finding.resource: finding.cause for finding in findings_of(incident)}
+    assert "r1, r2, r3, r4, r5, r6, r7 and 3 more failed on red in the same way" in causes["r0"]
+    assert "r0, r1, r2, r3, r4, r5, r6 and 4 more failed on red in the same way" in causes["r10"]
+    assert "r10 failed on red in the same way" in causes["r11"]
+    assert "r9" not in causes["r11"]
+    assert "in the same way" not in causes["r12"]

@@ -1,0 +1,82 @@
+"""Reads captures and the small cases of this folder the way a user does, without the labels that lie beside them."""
+
+import os
+import shutil
+import tempfile
+from contextlib import contextmanager
+from datetime import datetime, timezone
+from functools import cache
+from pathlib import Path
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.reading import read_incident
+from tests.support.paths import ROOT
+
+DATA = ROOT / "tests/data/rules"
+SYMPTOMS = DATA.with_name("symptoms")
+END_OF_2026 = datetime(2026, 12, 31, 12, tzinfo=timezone.utc).timestamp()
+LABELS = shutil.ignore_patterns("truth.json", "meta.json", "source.txt", "README.md")
+
+
+def set_date(folder):
+    """Date all files 2026: a log without a year is from the last one that its file allows, and a checkout is new."""
+    for path in folder.rglob("*"):
+        os.utime(path, (END_OF_2026, END_OF_2026))
+
+
+@contextmanager
+def copied(case):
+    """Give a copy of a case that may be changed."""
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(scratch) / "case"
+        if case.is_dir():
+            shutil.copytree(case, folder, ignore=LABELS)
+        else:
+            folder.mkdir()
+            shutil.copy(case, folder)
+        for path in folder.rglob("*"):
+            path.chmod(0o755 if path.is_dir() else 0o644)
+        set_date(folder)
+        yield folder
+
+
+@contextmanager
+def incident_of(folder):
+    with read_incident([str(folder)], None, lambda _line: None) as (incident, _problems):
+        yield incident
+
+
+def diagnosed(folder):
+    """Return the findings on a folder, while it can be read."""
+    with incident_of(folder) as incident:
+        return findings_of(incident)
+
+
+def diagnosed_copy(case):
+    """Return the findings on a case; those on the cases of tests/data, which many tests ask for, are made once."""
+    return list((diagnosis_once if DATA.parent in case.parents else _diagnosis_of_copy)(case)[1])
+
+
+def _diagnosis_of_copy(case):
+    """Return the nodes of a case, and the findings on it."""
+    with copied(case) as folder, incident_of(folder) as incident:
+        return incident.nodes, findings_of(incident)
+
+
+diagnosis_once = cache(_diagnosis_of_copy)
+
+
+def errors(findings):
+    return [finding for finding in findings if finding.severity == "error"]
+
+
+def without_one_line(case, whole):
+    """Yield each line that the first finding of `whole` quotes, and the errors that are sure without it."""
+    for line in [line for finding in whole[:1] for line in finding.evidence]:
+        with copied(case) as folder:
+            path = folder / line.file
+            lines = path.read_bytes().split(b"\n")
+            assert line.text.encode()[:60] in lines[line.line - 1]
+            del lines[line.line - 1]
+            path.write_bytes(b"\n".join(lines))
+            yield line, [finding for finding in errors(diagnosed(folder)) if finding.confidence == "certain"]
