@@ -84,8 +84,10 @@ def last_operation_us(root: XmlElement) -> int | None:
 
 def _record(entry: XmlElement, resource: XmlElement, node: str | None, file: str) -> OperationRecord | None:
     """Return the record of a failure; None for any other result."""
-    name, operation, interval_ms = _operation(entry, resource)
     rc, status, expected = integer(entry.get("rc-code")), integer(entry.get("op-status")), _expected(entry)
+    if rc == expected and status == 0:  # nearly all entries
+        return None
+    name, operation, interval_ms = _operation(entry, resource)
     if not operation or not is_failure(operation, interval_ms, rc, status, expected):
         return None
     if is_masked_probe(operation, interval_ms, rc, status_text(status)):

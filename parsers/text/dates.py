@@ -52,6 +52,7 @@ _DAY_FIRST = when_used(
 _JOURNAL = when_used(
     r"-- (?:Logs begin|Journal begins) at .{20,50}, ends? at \S+ (\S+ \S+) ([A-Z]+|[+-]\d\d(?:\d\d)?)\. --"
 )
+_MINUTES_AND_SECONDS = when_used(r":\d\d:\d\d")
 _NOON = 12
 
 # Abbreviations that mean one zone everywhere; CST, IST, BST and the like mean several.
@@ -87,7 +88,7 @@ def end_of_journal(text: str) -> tuple[int | None, int | None]:
 def _dates(text: str) -> list[tuple[int, int | None]]:
     """Return all dates with a year, as naive microseconds and seconds east of UTC."""
     found: list[tuple[int, int | None]] = []
-    if "19" not in text and "20" not in text:
+    if not _MINUTES_AND_SECONDS.search(text):
         return found
     for mon, day, hour, minute, second, half, zone, year in _CTIME.findall(text):
         if mon in MONTHS:

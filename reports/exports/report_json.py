@@ -38,18 +38,26 @@ SCHEMA = "ha-report/1"  # report.json begins with it
 
 def render(report: Report) -> str:
     """Return the text of report.json."""
-    return "".join(json_parts(report))
+    return "".join(json_parts(report.events, encoded_fields(report)))
 
 
-def json_parts(report: Report) -> Iterator[str]:
+def encoded_fields(report: Report) -> dict[str, str]:
+    """Return each field of `without_events` as JSON.  report.json and the page share them."""
+    return {
+        key: "".join(json_list(map(as_json, value))) if isinstance(value, list) else encodable(as_json(value))
+        for key, value in without_events(report).items()
+    }
+
+
+def json_parts(events: EventTable, fields: dict[str, str]) -> Iterator[str]:
     """Yield the text of report.json in parts, which can be written without being joined."""
     before = "{\n"
-    for key, value in without_events(report).items():
+    for key, text in fields.items():
         yield f"{before}{as_json(key)}: "
         if key == "timeline":
-            yield from json_list(event_lines(report.events))
+            yield from json_list(event_lines(events))
         else:
-            yield from [encodable(as_json(value))] if isinstance(value, (str, dict)) else json_list(map(as_json, value))
+            yield text
         before = ",\n"
     yield "\n}\n"
 
@@ -63,7 +71,7 @@ def json_list(entries: Iterator[str]) -> Iterator[str]:
     yield "[]" if before == "[\n" else "\n]"
 
 
-as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False).encode  # on one line
+as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False).encode  # on one line
 
 
 def without_events(report: Report) -> dict[str, Any]:

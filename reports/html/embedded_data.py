@@ -15,7 +15,7 @@ from markupsafe import Markup
 from ha_report.incident.model.core import Source
 from reports.content.event_importance import severest
 from reports.content.report_data import Report
-from reports.exports.report_json import without_events
+from reports.exports.report_json import encoded_fields
 from reports.text.control_characters import encodable
 
 LONG = 60_000  # characters; shorter data stays readable and needs no DecompressionStream in the browser
@@ -34,7 +34,10 @@ class DataBlock(NamedTuple):
 
 def data_block(name: str, value: object) -> DataBlock:
     """Return data as an element of the page."""
-    text = encodable(json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False))
+    return _json_block(name, encodable(json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False)))
+
+
+def _json_block(name: str, text: str) -> DataBlock:
     if len(text) <= LONG:
         # Neither "</script" nor "<!--" may stand in a script (HTML, "Restrictions for contents of script elements").
         return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
@@ -42,11 +45,12 @@ def data_block(name: str, value: object) -> DataBlock:
     return DataBlock(name, COMPRESSED, Markup(compressed))  # noqa: S704 -- letters, digits, "+", "/" and "="
 
 
-def report_blocks(report: Report) -> list[DataBlock]:
+def report_blocks(report: Report, json_fields: dict[str, str] | None = None) -> list[DataBlock]:
     """Return what the scripts read: the events, and the rest of report.json."""
+    members = (f'"{key}":{text}' for key, text in (json_fields or encoded_fields(report)).items())
     return [
         data_block("events-data", event_columns(report)),
-        data_block("report-data", without_events(report)),
+        _json_block("report-data", "{" + ",".join(members) + "}"),
     ]
 
 

@@ -68,10 +68,12 @@ class FindingsBelow(NamedTuple):
     left_out: int  # for which the page has no room
 
 
-def render(report: Report, language: str = "en", as_markdown: str | None = None) -> str:
-    """Return the text of index.html; `as_markdown` is the report as Markdown, made here if it is not given."""
+def render(
+    report: Report, language: str = "en", as_markdown: str | None = None, json_fields: dict[str, str] | None = None
+) -> str:
+    """Return the text of index.html.  It embeds report.md and the fields of report.json, which are built here unless given."""
     as_markdown = ticket.render(report, language) if as_markdown is None else as_markdown
-    blocks = [*report_blocks(report), data_block("colours", node_colours(report))]
+    blocks = [*report_blocks(report, json_fields), data_block("colours", node_colours(report))]
     report = report.in_local_time
     templates = page_environment(report, language_of(language))
     return rendered(

@@ -74,7 +74,7 @@ def walks_of_a_report(folder, failures):
         for name in ("failure_groups", "findings", "fail_counts"):
             report = replace(report, **{name: walked(tuple, f"{name} shown", getattr(report, name), walks)})
         page.render(report)
-        "".join(report_json.json_parts(report))
+        report_json.render(report)
     return walks
 
 

@@ -11,7 +11,7 @@ from ha_report.times import SECOND, instant
 
 DAY_S = 86400
 _HEAD = 80  # characters
-_DATE_LENGTH = 16  # characters that hold the date of a system log, also after the day of the week
+_DATE_AND_HOUR = len("Nov 23 02")  # at their shortest
 _CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _TIME_OF_DAY = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
@@ -48,7 +48,8 @@ def stamp_of(text: str) -> PartialTimestamp | None:
 
 def are_days_apart(one: str, other: str) -> bool:
     """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
-    if one[:_DATE_LENGTH] == other[:_DATE_LENGTH]:
+    up_to_hour = one.partition(":")[0]
+    if len(up_to_hour) >= _DATE_AND_HOUR and up_to_hour[-1].isdigit() and other.startswith(up_to_hour):
         return False
     first, second = stamp_of(one), stamp_of(other)
     if not (first and first.day and second and second.day):

@@ -59,19 +59,21 @@ def ends_after_start(incident: Incident) -> Iterator[Finding]:
         if _has_ended(incident, failure):
             by_resource[failure.resource].append(failure)
     for resource, found in by_resource.items():
-        runs = sorted(_short_runs(incident, resource, found), key=lambda run: run.end_us)
+        unexplained = (
+            run for run in _short_runs(incident, resource, found) if symptom_of_failure(incident, run.failure) is None
+        )
+        runs = sorted(unexplained, key=lambda run: run.end_us)
         if max(Counter(run.start.node for run in runs).values(), default=0) >= _LEAST:
             yield _finding(incident, resource, runs)
 
 
 def _has_ended(incident: Incident, failure: Failure) -> bool:
-    """Say whether a recurring monitor found the service stopped for an unknown reason."""
+    """Say whether a recurring monitor found the service stopped."""
     if failure.operation != "monitor" or failure.is_probe or failure.timed_out or is_address(failure):
         return False
     if failure.is_fence_device or failure.is_remote_connection:
         return False
-    is_gone = failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
-    return is_gone and symptom_of_failure(incident, failure) is None
+    return failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
 
 
 def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iterator[ShortRun]:
