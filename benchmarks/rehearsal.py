@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.simulate_failure import is_tie
-from ha_report.audit.simulated_cluster import Stage, instances_of
+from ha_report.audit.simulated_cluster import Baseline, instances_of
 from ha_report.incident.model.core import base_name
 from ha_report.placement import what_if
 from ha_report.placement.model import ResourceKind
@@ -102,7 +102,7 @@ def compare(paths, folder, show):
     """Return how many losses had each result."""
     counts = Counter()
     for path in paths:
-        stage = Stage.of(cib_tree.read(path), None)
+        stage = Baseline.of(cib_tree.read(path), None)
         for node in [] if stage.is_assumed else stage.members:
             expected = cached(folder, path, node.name)
             different = {} if expected is None else differences(stage, node, expected)

@@ -1,1 +1,1 @@
-"""Makes plain data of an incident, then HTML, Markdown, JSON, CSV and text of that."""
+"""Converts an incident to plain data, and renders that as HTML, Markdown, JSON, CSV and terminal text."""

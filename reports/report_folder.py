@@ -1,4 +1,4 @@
-"""The folder that a report is written to: it gets all files of a report, or none.
+"""Writes a report's folder so that it receives either all files or none.
 
 The files are made in a private folder next to their destination and renamed at the end, so that neither an error nor
 Ctrl-C leaves half a report.  Logs may hold secrets: only the user may read what is written.
@@ -57,7 +57,7 @@ def is_report(folder: Path) -> bool:
 
 
 def fill_folder(dest: Path, write_files: Callable[[Path], None]) -> None:
-    """Bring the files that `write_files` makes in an empty folder to `dest`; on an error `dest` is as it was before."""
+    """Run `write_files` in a staging folder and move its files to `dest`; on an error `dest` is unchanged."""
     new_parents = missing_parents(dest)
     try:
         _stage_and_move(dest, write_files)
@@ -87,7 +87,7 @@ def _stage_and_move(dest: Path, write_files: Callable[[Path], None]) -> None:
 def replace_files(staging: Path, dest: Path) -> None:
     """Move the new files over the old ones in `dest`; on any failure restore the old ones.
 
-    Every file exists at every moment, so each of them is whole even where nothing can be restored.
+    Each file is replaced atomically, so it is complete even if restoring fails.
     """
     backup = staging / "old"
     backup.mkdir()
@@ -131,7 +131,7 @@ def remove_empty(folders: list[Path]) -> None:
 
 
 def cannot_write(dest: Path, error: OSError) -> UserError:
-    """Return the error for what the system refused."""
+    """Return the user-facing error for an OSError."""
     reason = error.strerror or str(error)
     place = f" ({error.filename})" if error.filename and Path(str(error.filename)) != dest else ""
     return UserError(f"{dest} could not be written: {reason}{place}.\nChoose another folder with -o.")

@@ -21,7 +21,7 @@ class ReportContents(NamedTuple):
     """All that the files of a report show."""
 
     report: Report
-    events: Sequence[Sequence[Any]]  # by column, with those that only events.csv has
+    events: Sequence[Sequence[Any]]  # by column, including the columns that only events.csv has
 
 
 def write_report(contents: ReportContents, dest: Path, *, force: bool = False, language: str = "en") -> Path:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from ha_report.commands.rules import agents_of, capital, more_on
+from ha_report.commands.rules import agents_of, capitalized, rule_details
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_summaries import in_general, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
@@ -39,11 +39,11 @@ def page() -> str:
     """Return the text of docs/reference/rules.md."""
     parts = [HEAD]
     for rule in sorted(rules(), key=lambda row: row.id):
-        more = f"\n\n{more_on(rule)}" if more_on(rule) else ""
+        more = f"\n\n{rule_details(rule)}" if rule_details(rule) else ""
         looks_at = "\n".join(f"- {line}" for line in rule_texts()[rule.id]["looks_at"])
         example = rule_texts()[rule.id]["example"]
         parts.append(
-            f"## {rule.id}\n\n{capital(summary(rule))}.{more}\n\nLooks at:\n\n{looks_at}\n\n```text\n{example}\n```\n"
+            f"## {rule.id}\n\n{capitalized(summary(rule))}.{more}\n\nLooks at:\n\n{looks_at}\n\n```text\n{example}\n```\n"
         )
     rows = sorted((*symptoms(), *daemon_symptoms()), key=lambda row: row.id)
     return "\n".join(parts) + "\n" + SYMPTOMS + "".join(map(line, rows))
@@ -51,7 +51,7 @@ def page() -> str:
 
 def line(row: Symptom) -> str:
     """Return the row of the table for a symptom."""
-    cells = (f"`{row.id}`", capital(in_general(row.title)), agents_of(row))
+    cells = (f"`{row.id}`", capitalized(in_general(row.title)), agents_of(row))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
 
 

@@ -1,1 +1,1 @@
-"""What `ha-report mcp` answers to an AI assistant; nothing here knows the protocol."""
+"""Implements the tools of `ha-report mcp`, independently of the protocol."""

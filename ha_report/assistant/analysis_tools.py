@@ -1,4 +1,4 @@
-"""The tools `report`, `facts` and `audit`: what the analysis says, masked with all that the bundle teaches."""
+"""The tools `report`, `facts` and `audit`: results of the analysis, with all secrets found in the bundle masked."""
 
 from ha_report.assistant.answers import LONG_LINE, cut, paged, paged_text, unknown
 from ha_report.assistant.line_times import overlaps
@@ -37,7 +37,7 @@ def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:
 def resource_named(bundle: OpenBundle, given: str) -> str:
     """Return the real name of the resource that an argument means."""
     incident = bundle.incident
-    names = [row.id for each in configurations(incident) for row in each.resources]
+    names = [row.id for configuration in configurations(incident) for row in configuration.resources]
     names += [base_name(row.id) for row in incident.resources]
     resources = bundle.shown_names([*names, *(fact.resource for fact, _ in all_facts(incident))])
     if base_name(given) not in resources:
@@ -46,7 +46,7 @@ def resource_named(bundle: OpenBundle, given: str) -> str:
 
 
 def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: int) -> str:
-    """Return the facts about a resource and a node, each of which may be empty, that reach into a period."""
+    """Return the facts that overlap `period`, filtered by `resource` and `node` unless these are empty."""
     incident, chosen = bundle.incident, list(all_facts(bundle.incident))
     if resource:
         names = _with_members(bundle, resource_named(bundle, resource))
@@ -62,7 +62,7 @@ def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: in
 
 def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
     """Return a resource, and those in it if it is a group or a clone."""
-    rows = [row for each in configurations(bundle.incident) for row in each.resources]
+    rows = [row for configuration in configurations(bundle.incident) for row in configuration.resources]
     names = {resource}
     while more := {child for row in rows if row.id in names for child in row.children} - names:
         names |= more

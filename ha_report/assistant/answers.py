@@ -1,4 +1,4 @@
-"""The form of an answer: of bounded size, with all that comes from a bundle between marks, and our remarks outside them."""
+"""Formats the answers of tools: limited in size, with bundle content inside <bundle-data> tags and remarks outside."""
 
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
@@ -9,15 +9,15 @@ from ha_report.files.bundle_format import some_of
 from ha_report.files.safe_regex import when_used
 from reports.text.control_characters import visible
 
-ROOM = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines
-LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: where it is asked for, and in a list
+MAX_ANSWER_LENGTH = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines
+LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: when read directly, and in a list
 BEGIN, END = "<bundle-data>", "</bundle-data>"
-_MARK = when_used(r"(?i)<(?=\s*/?\s*bundle-data)")
+_DATA_TAG = when_used(r"(?i)<(?=\s*/?\s*bundle-data)")
 _MOST_NAMED = 30
 
 
 class BadArgument(UserError):
-    """Says how to correct the call of a tool."""
+    """An invalid tool argument; the message says how to correct the call."""
 
 
 def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
@@ -29,35 +29,42 @@ def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
 
 
 def cut(line: str, most: int = SHORT_LINE, at: int = 0) -> str:
-    """Return at most so many characters of a line, among them that at `at`, and say how many are left out."""
+    """Return at most `most` characters of a line, including position `at`, with a note on how many were cut."""
     begin = 0 if len(line) <= most or at < most * 3 // 4 else min(at - most // 4, len(line) - most)
     rest = len(line) - begin - most
     before, after = f"[{begin:,} characters cut] " * (begin > 0), f" [{rest:,} characters cut]" * (rest > 0)
     return before + line[begin : begin + most] + after
 
 
-def fitting(rows: Iterable[str], room: int = ROOM) -> int:
+def count_fitting(rows: Iterable[str], room: int = MAX_ANSWER_LENGTH) -> int:
     """Return how many of the rows fit into an answer; the first always does."""
     sizes = accumulate(len(visible(row)) + 1 for row in rows)
     return max(sum(1 for _ in takewhile(lambda size: size <= room, sizes)), 1)
 
 
 def quoted(heading: str, rows: Sequence[str], *remarks: str) -> str:
-    """Return an answer.  No line of a bundle can end the quotation."""
-    data = [BEGIN, _MARK.sub("&lt;", "\n".join(rows)), END] if rows else []
-    heading, *after = (_MARK.sub("&lt;", text.replace("\n", " ")) for text in (heading, *remarks))
+    """Return an answer with `rows` inside the data tags, escaped so that they cannot close the tags."""
+    data = [BEGIN, _DATA_TAG.sub("&lt;", "\n".join(rows)), END] if rows else []
+    heading, *after = (_DATA_TAG.sub("&lt;", text.replace("\n", " ")) for text in (heading, *remarks))
     return visible("\n".join(filter(None, (heading, *data, *after))))
 
 
-def paged(heading: str, rows: Sequence[str], skip: int, unit: str, *remarks: str, room: int = ROOM) -> str:
+def paged(heading: str, rows: Sequence[str], skip: int, unit: str, *remarks: str, room: int = MAX_ANSWER_LENGTH) -> str:
     """Return an answer with as many rows after the first `skip` as fit, and how to get the others."""
     if skip and skip >= len(rows):
         raise BadArgument(f"There are only {len(rows):,} {unit}: give a smaller skip.")
-    end = skip + fitting(rows[skip:], room)
+    end = skip + count_fitting(rows[skip:], room)
     more = f"Cut: {len(rows) - end:,} more {unit}. To go on, repeat the call with skip={end}." * (end < len(rows))
     return quoted(heading, rows[skip:end], more, *remarks)
 
 
 def paged_text(heading: str, text: str, skip: int, *remarks: str) -> str:
     """Return an answer with the output of a command."""
-    return paged(heading, [cut(line, LONG_LINE) for line in text.splitlines()], skip, "lines", *remarks, room=2 * ROOM)
+    return paged(
+        heading,
+        [cut(line, LONG_LINE) for line in text.splitlines()],
+        skip,
+        "lines",
+        *remarks,
+        room=2 * MAX_ANSWER_LENGTH,
+    )

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from ha_report.assistant.answers import BadArgument, cut, fitting, quoted
+from ha_report.assistant.answers import BadArgument, count_fitting, cut, quoted
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
 from ha_report.assistant.text_file import TextFile
@@ -18,7 +18,7 @@ from parsers.logs.line_headers import fields_of
 from parsers.logs.unknown_errors import DAEMONS
 
 MOST_LINES = 50_000  # in the period
-MOST_ALIKE = 3  # lines of a file that differ only in their digits
+MAX_SIMILAR_LINES = 3  # lines of a file that differ only in their digits
 _WIDTH = 360  # characters of a line
 _DIGITS = when_used(r"\d+")
 # What Pacemaker says at the level notice about each transition, whatever is in it.
@@ -28,13 +28,13 @@ _BOOKKEEPING = when_used(
     r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
 )
 _JOB = when_used(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
-# The line with the command says all.
+# Redundant, since sudo also logs the command.
 _SESSION = when_used(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
 
 
 class _Line(NamedTuple):
     time_us: int
-    place: int  # among all lines, file by file
+    position: int  # among all lines, file by file
     file: TextFile
     number: int
     text: str
@@ -60,13 +60,13 @@ def around(
     found = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MOST_LINES + 1))
     if len(found) > MOST_LINES:
         raise BadArgument(f"The period has over {MOST_LINES:,} lines. Give fewer seconds, or a node or file.")
-    lines = sorted(found if routine else _telling(found, moment_us))
+    lines = sorted(found if routine else _informative_lines(found, moment_us))
     if skip and skip >= len(lines):
         raise BadArgument(f"There are only {len(lines):,} lines: give a smaller skip.")
     if skip is None:
         closest = sorted(range(len(lines)), key=lambda index: _distance(lines[index], moment_us))
-        skip = min(closest[: fitting(lines[index].row for index in closest)], default=0)
-    end = skip + fitting(line.row for line in lines[skip:])
+        skip = min(closest[: count_fitting(lines[index].row for index in closest)], default=0)
+    end = skip + count_fitting(line.row for line in lines[skip:])
     heading = (
         f"{len(lines):,} lines from {bundle.written(period.begin_us or 0)} to {bundle.written(period.end_us or 0)}."
     )
@@ -86,19 +86,19 @@ def _distance(line: _Line, moment_us: int) -> int:
 
 
 def _lines_in(bundle: OpenBundle, files: Sequence[TextFile], period: Window) -> Iterator[_Line]:
-    place = 0
+    position = 0
     for file in files:
         times = bundle.logs.get(file)
         if times is None or (file.same_as and file.same_as in files):
             continue
         for number in (number for page in times.pages(period) for number in page.numbers):
             if (time_us := times.of(number)) is not None and period.holds(time_us):
-                place += 1
-                yield _Line(time_us, place, file, number, file.line(number))
+                position += 1
+                yield _Line(time_us, position, file, number, file.line(number))
 
 
-def _telling(lines: Sequence[_Line], moment_us: int) -> list[_Line]:
-    """Return the lines without routine ones, those that another log of the node has too, and most of those that are alike."""
+def _informative_lines(lines: Sequence[_Line], moment_us: int) -> list[_Line]:
+    """Drop routine lines, duplicates from a node's other logs, and all but a few of each group of similar lines."""
     repeats, kept = Repeats(), []
     for line in lines:
         fields = fields_of(line.text[: 4 * _WIDTH])
@@ -110,10 +110,10 @@ def _telling(lines: Sequence[_Line], moment_us: int) -> list[_Line]:
         )
         if message and not (is_copy or is_chatter or is_login):
             kept.append((line, _DIGITS.sub("0", fields.message)))
-    alike: Counter[tuple[TextFile, str]] = Counter()
-    telling = []
+    counts: Counter[tuple[TextFile, str]] = Counter()
+    informative = []
     for line, form in sorted(kept, key=lambda pair: _distance(pair[0], moment_us)):
-        alike[line.file, form] += 1
-        if alike[line.file, form] <= MOST_ALIKE:
-            telling.append(line)
-    return telling
+        counts[line.file, form] += 1
+        if counts[line.file, form] <= MAX_SIMILAR_LINES:
+            informative.append(line)
+    return informative

@@ -1,4 +1,4 @@
-"""The bundles that an assistant may choose from; each is read when it is first asked for, and only then."""
+"""The bundles that an assistant can choose from; each is read on first use."""
 
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
@@ -16,8 +16,8 @@ from reports.text.control_characters import encodable
 def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str]]:
     """Return the sources of each incident by its name.
 
-    A folder of several bundles offers each of them, and last itself: they may be of the nodes of one cluster.  All other
-    sources are one incident, as for `show`.
+    A folder of several bundles offers each bundle, and also all of them together, since they may come from the nodes
+    of one cluster.  All other sources form one incident, as for `show`.
     """
     found = {source: list(bundles_at(Path(source))) for source in sources}
     folders = [source for source in found if len(found[source]) > 1]
@@ -32,7 +32,7 @@ def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str
     return choices
 
 
-class Shelf:
+class BundleCatalogue:
     """Opens bundles, and keeps them open until `stack` is closed."""
 
     def __init__(

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from pathlib import PurePosixPath
 
-from ha_report.assistant.answers import LONG_LINE, BadArgument, cut, fitting, paged, quoted
+from ha_report.assistant.answers import LONG_LINE, BadArgument, count_fitting, cut, paged, quoted
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.text_file import TextFile
 from ha_report.files.safe_regex import when_used
@@ -15,7 +15,7 @@ MOST_COMPARED = 5000  # lines: the time for a comparison can grow with their squ
 _SCHEDULER_INPUT = when_used(r"(?:^|/)pe-(?:input|warn|error)-\d+")
 _PADDING = when_used(r"(?<=\S) {2,}")  # of the columns in a table
 _CONTEXT = 2  # lines around a difference
-# By the format of a file that has no head of its own.
+# Column descriptions for file formats without a header line.
 _LEGENDS = {
     "system-paths": "The columns of paths.txt: mode, owner, group, when the content and when the inode changed (tools take"
     " such a time as @1795399295), size, checksum, path."
@@ -39,7 +39,9 @@ def list_files(bundle: OpenBundle, node: str, pattern: str, skip: int) -> str:
     inputs = [] if pattern else [file for file in files if is_scheduler_input(file)]
     folders = grouped(inputs, lambda file: PurePosixPath(file.name).parent)
     rows = [_described(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
-    rows += [f'{folder}/: {len(same)} scheduler inputs; file="pe-" lists them' for folder, same in folders.items()]
+    rows += [
+        f'{folder}/: {len(members)} scheduler inputs; file="pe-" lists them' for folder, members in folders.items()
+    ]
     rows += [f"not read: {problem}" for problem in bundle.problems]
     return paged(f"{len(files):,} files. {bundle.coverage}", [*map(cut, rows)], skip, "entries")
 
@@ -63,7 +65,7 @@ def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) 
     if total and first > total:
         raise BadArgument(f"{file.name} has {total:,} lines: give a smaller first_line, or -100 for the last 100.")
     numbers = file.numbers(first, first + lines - 1)[skip:]
-    shown = numbers[: fitting(_numbered(file, numbers))]
+    shown = numbers[: count_fitting(_numbered(file, numbers))]
     remarks = [f"This file: {'; '.join(file.remarks)}."] if file.remarks else []
     remarks += legends([file])
     if len(shown) < len(numbers) and file.line_map:
@@ -79,23 +81,23 @@ def _numbered(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
 
 def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip: int) -> str:
     """Return the lines in which the copies of a file on two nodes differ; without nodes, on the two that have it."""
-    one, other = _pair(bundle, name, node, other_node)
-    if max(one.length, other.length) > MOST_COMPARED:
+    left, right = _pair(bundle, name, node, other_node)
+    if max(left.length, right.length) > MOST_COMPARED:
         raise BadArgument(
             f"Only files of up to {MOST_COMPARED:,} lines are compared. Use search or around on each node."
         )
-    rows = list(_differences(one, other))
-    remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (one, other) if file.remarks]
+    rows = list(_differences(left, right))
+    remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (left, right) if file.remarks]
     remarks.append("The masked texts are compared, so secrets that differ may look the same. Padding is ignored.")
-    heading = f"Lines with - are only in {one.name}, those with + only in {other.name}; each has its own line number."
-    return paged(heading if rows else f"{one.name} and {other.name} are the same.", rows, skip, "lines", *remarks)
+    heading = f"Lines with - are only in {left.name}, those with + only in {right.name}; each has its own line number."
+    return paged(heading if rows else f"{left.name} and {right.name} are the same.", rows, skip, "lines", *remarks)
 
 
 def _pair(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
     """Return the copies of a file on two nodes.  Its name may be that of one of the copies."""
     folders = name.split("/")[:-1]
-    own = next((number for number, folder in enumerate(folders, 1) if folder in bundle.nodes), 0)
-    name = "/".join(name.split("/")[own:])
+    node_depth = next((number for number, folder in enumerate(folders, 1) if folder in bundle.nodes), 0)
+    name = "/".join(name.split("/")[node_depth:])
     copies = [file for file in bundle.files.values() if f"/{file.name}".endswith(f"/{name}") and file.is_text]
     pair = [file for node in nodes if node for file in bundle.chosen(node, "") if file in copies]
     pair += [] if all(nodes) else [file for file in copies if file not in pair]
@@ -108,13 +110,13 @@ def _pair(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
     return pair
 
 
-def _differences(one: TextFile, other: TextFile) -> Iterator[str]:
-    old, new = ([file.line(number) for number in range(1, file.length + 1)] for file in (one, other))
+def _differences(left: TextFile, right: TextFile) -> Iterator[str]:
+    old, new = ([file.line(number) for number in range(1, file.length + 1)] for file in (left, right))
     old_form, new_form = ([_PADDING.sub(" ", line.rstrip()) for line in lines] for lines in (old, new))
-    for place, group in enumerate(SequenceMatcher(None, old_form, new_form).get_grouped_opcodes(_CONTEXT)):
-        yield from ["--"] * (place > 0)
+    for group_number, group in enumerate(SequenceMatcher(None, old_form, new_form).get_grouped_opcodes(_CONTEXT)):
+        yield from ["--"] * (group_number > 0)
         for kind, begin, end, other_begin, other_end in group:
             sign = " " if kind == "equal" else "-"
-            yield from (f"{sign} {one.cited(index + 1)}: {cut(old[index])}" for index in range(begin, end))
+            yield from (f"{sign} {left.cited(index + 1)}: {cut(old[index])}" for index in range(begin, end))
             if kind != "equal":
-                yield from (f"+ {other.cited(index + 1)}: {cut(new[index])}" for index in range(other_begin, other_end))
+                yield from (f"+ {right.cited(index + 1)}: {cut(new[index])}" for index in range(other_begin, other_end))

@@ -1,4 +1,4 @@
-"""The time of a line of any log, also of a program that ha-report does not know.
+"""Dates the lines of any log, including logs of programs that ha-report does not know.
 
 A time without a year or a zone takes them from the nearest event in its file, so it agrees with the report.
 """
@@ -15,11 +15,11 @@ from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_o
 from ha_report.times import SECOND, instant, microseconds
 
 MOST_CONTINUED = 30  # lines without a time that belong to the line before them, as those of a stack trace do
-_HEAD = 60  # characters in which a line has its time
+_HEAD_LENGTH = 60  # characters in which a line has its time
 _SAMPLE = 200  # lines that show whether a file is a log
 _FEW_PAGES = 16  # a file of up to so many may be several logs in one, in no order
-_DISORDER = 60 * SECOND  # by which the lines of a longer log may be out of order
-# Without an event, a time is of the last year or day of the files, or a little later: these lead to the middle of that.
+_MAX_DISORDER = 60 * SECOND  # by which the lines of a longer log may be out of order
+# Without an event, an incomplete time is resolved to the one nearest to the end of the files minus these offsets.
 _BACK_FOR_YEAR, _BACK_FOR_DAY = timedelta(days=180), timedelta(hours=11)
 _QUARTER_S = 900  # zones differ by multiples of it
 _AFTER_CLOCK = when_used(
@@ -47,13 +47,15 @@ class LineTimes:
         """Whether a quarter of the first lines, and more than one, begin with a date and a time."""
         numbers = range(1, min(self._file.length, _SAMPLE) + 1)
         heads = [_head(self._file.line(number)) for number in numbers]
-        dated = sum(bool((stamp := stamp_of(head)) and stamp.day) for head in heads if "<" not in head[: _HEAD // 2])
+        dated = sum(
+            bool((stamp := stamp_of(head)) and stamp.day) for head in heads if "<" not in head[: _HEAD_LENGTH // 2]
+        )
         return dated > 1 and dated * 4 >= len(heads)
 
     def of(self, number: int) -> int | None:
         """Return the time of a line, or of the line that it continues."""
         for earlier in range(number, max(number - MOST_CONTINUED, 1) - 1, -1):
-            if _HEADING.match(self._file.line(earlier), 0, 2 * _HEAD):
+            if _HEADING.match(self._file.line(earlier), 0, 2 * _HEAD_LENGTH):
                 return None
             if (time_us := self._written(earlier)) is not None:
                 return time_us
@@ -66,7 +68,7 @@ class LineTimes:
             return
         for page, (first_us, last_us) in zip(self._file.pages, self._spans, strict=True):
             is_in_order = first_us is not None and last_us is not None and first_us <= last_us
-            if not is_in_order or overlaps(((first_us or 0) - _DISORDER, (last_us or 0) + _DISORDER), period):
+            if not is_in_order or overlaps(((first_us or 0) - _MAX_DISORDER, (last_us or 0) + _MAX_DISORDER), period):
                 yield page
 
     @cached_property
@@ -87,9 +89,9 @@ class LineTimes:
         else:
             zone = self._zone_at(event) if event else self._zone
         year = _YEAR.search(head, 0, rest.start())
-        back = timedelta() if event else _BACK_FOR_YEAR if stamp.day else _BACK_FOR_DAY
-        near = (instant(event[1] if event else self._end_us) - back).astimezone(zone)
-        time_us = _moment(stamp, int(year[1] or year[2]) if year else None, near)
+        back = _BACK_FOR_YEAR if stamp.day else _BACK_FOR_DAY
+        near = (instant(event[1]) if event else instant(self._end_us) - back).astimezone(zone)
+        time_us = _completed_time(stamp, int(year[1] or year[2]) if year else None, near)
         return time_us and time_us + int((rest["fraction"] or "").ljust(6, "0"))
 
     def _zone_of_event(self, event: tuple[int, int]) -> timezone:
@@ -105,22 +107,22 @@ class LineTimes:
 
 
 def overlaps(span: tuple[int, int], period: Window) -> bool:
-    """Return whether the time between two instants reaches into a period."""
+    """Return whether `span` overlaps `period`."""
     return (period.begin_us or span[0]) <= span[1] and span[0] <= (period.end_us or span[1])
 
 
 def _head(line: str) -> str:
-    head = line[:_HEAD]
+    head = line[:_HEAD_LENGTH]
     return _JOINED.sub(r"\1 ", head) if "/" in head else head
 
 
-def _moment(stamp: PartialTimestamp, year: int | None, near: datetime) -> int | None:
-    """Return a written time; what it lacks is chosen so that it is closest to `near`.  None if there is no such day."""
+def _completed_time(stamp: PartialTimestamp, year: int | None, near: datetime) -> int | None:
+    """Complete a timestamp with the year or day that puts it closest to `near`; None if the date does not exist."""
     midnight = near.replace(hour=0, minute=0, second=0, microsecond=0)
     days = [] if stamp.day else [midnight + timedelta(days=step) for step in (-1, 0, 1)]
-    for each in [year] if year else (near.year - 1, near.year, near.year + 1):
+    for candidate_year in [year] if year else (near.year - 1, near.year, near.year + 1):
         try:
-            days += [midnight.replace(each, *stamp.day)] if stamp.day else []
+            days += [midnight.replace(candidate_year, *stamp.day)] if stamp.day else []
         except ValueError:
             continue
     moments = (day + timedelta(seconds=stamp.second) for day in days)

@@ -21,15 +21,15 @@ from parsers.source_files import FoundFile
 
 
 class LineKeepingRedactor(Redactor):
-    """Leaves the line ends of a private key, which `redact` drops, so that later lines have the numbers that reports cite."""
+    """Keeps the newlines of a masked private key, so that later lines keep the numbers that reports cite."""
 
     def found(self, text: bytes) -> list[Secret]:
-        """Return the secrets in a text; a key is named so that it is masked like any other."""
+        """Return the secrets in a text, with private keys relabelled so that they are masked like ordinary secrets."""
         return [secret._replace(name="key") if secret.name == KEY else secret for secret in super().found(text)]
 
 
 class LineKeepingPseudonyms(Pseudonyms):
-    """Likewise leaves the line ends of a certificate."""
+    """Keeps the newlines of a masked certificate, so that line numbers do not change."""
 
     def replaced(self, text: bytes) -> bytes:
         """Return `text` with pseudonyms, and with as many lines as before."""
@@ -41,7 +41,7 @@ def _without_body(found: re.Match[bytes]) -> bytes:
 
 
 class _Text(NamedTuple):
-    """A file, and where its text lies unmasked."""
+    """A file, and the path of its unmasked text."""
 
     file: TextFile
     path: Path
@@ -50,8 +50,8 @@ class _Text(NamedTuple):
 def masked_copies(
     roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaning: Cleaning
 ) -> list[TextFile]:
-    """Return the files below `roots`, which have the names that stand before them.  Only the texts are masked yet."""
-    files: dict[Path, TextFile] = {}  # by where they really are
+    """Return the files below `roots` (pairs of path and name prefix), with contents masked but names not yet."""
+    files: dict[Path, TextFile] = {}  # by resolved path
     links: list[tuple[TextFile, Path]] = []
     texts: list[_Text] = []
     for number, (path, name, root) in enumerate(_all_files(roots)):
@@ -60,7 +60,7 @@ def masked_copies(
         if path != root and path.is_symlink():
             links.append((file, path))
         elif entry.skipped != OWN_REPORT and files.setdefault(path.resolve(), file) is file:
-            texts += _learnt(file, path, cleaning, cleaning.scratch / f"plain-{number}")
+            texts += _scan_for_secrets(file, path, cleaning, cleaning.scratch / f"plain-{number}")
     for number, text in enumerate(texts):
         _copy(text, cleaning, cleaning.scratch / f"masked-{number}")
     return [*files.values(), *(_linked(file, path, files) for file, path in links)]
@@ -72,27 +72,27 @@ def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, P
             yield path, str(Path(label, name)) if root.is_dir() else label or str(root), root
 
 
-def _learnt(file: TextFile, path: Path, cleaning: Cleaning, folder: Path) -> list[_Text]:
+def _scan_for_secrets(file: TextFile, path: Path, cleaning: Cleaning, folder: Path) -> list[_Text]:
     """Learn the secrets and names in a file, and return its text if it has one."""
-    known = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
-    if known.restored:
-        file.line_map = known.restored.lines if known.restored.lines.is_needed else None
-        file.remarks.append(f"plain text, restored from {', '.join(known.restored.forms) or 'another encoding'}")
-        file.remarks += [f"damaged: {known.restored.size.damage}"] * bool(known.restored.size.damage)
-    text = known.found.path
-    if known.head:
+    recognised = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
+    if recognised.restored:
+        file.line_map = recognised.restored.lines if recognised.restored.lines.is_needed else None
+        file.remarks.append(f"plain text, restored from {', '.join(recognised.restored.forms) or 'another encoding'}")
+        file.remarks += [f"damaged: {recognised.restored.size.damage}"] * bool(recognised.restored.size.damage)
+    text = recognised.found.path
+    if recognised.head:
         text = _unpacked(file, text, cleaning, folder.with_suffix(".unpacked"))
-    elif known.input.skipped not in (None, "empty"):
+    elif recognised.input.skipped not in (None, "empty"):
         file.is_text = False
-        file.remarks.append(str(known.input.skipped))
-    for form in dict.fromkeys((path, text) if known.restored else (text,)):
+        file.remarks.append(str(recognised.input.skipped))
+    for form in dict.fromkeys((path, text) if recognised.restored else (text,)):
         cleaning.learn_names(form, file.name)
         cleaning.learn_secrets(form, file.name)
-    return [_Text(file, text)] if known.head else []
+    return [_Text(file, text)] if recognised.head else []
 
 
 def _unpacked(file: TextFile, path: Path, cleaning: Cleaning, target: Path) -> Path:
-    """Return a file without its compression; of a damaged or excessive one, the beginning."""
+    """Return the path of a decompressed file; a damaged or oversized one is truncated."""
     if not is_compressed(path):
         return path
     limits = cleaning.limits
@@ -133,7 +133,7 @@ def _copy(text: _Text, cleaning: Cleaning, target: Path) -> None:
 
 
 def _linked(link: TextFile, path: Path, files: Mapping[Path, TextFile]) -> TextFile:
-    """Return a link with the text of the file that it leads to, if that is one of the bundle; it is never opened."""
+    """Resolve a symlink to another file of the bundle; the link itself is never opened."""
     try:
         target = files.get(path.resolve())
     except (OSError, RuntimeError):  # RuntimeError: a link that leads to itself, before Python 3.13

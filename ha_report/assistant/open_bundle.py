@@ -1,4 +1,4 @@
-"""A bundle that has been read and masked, and what the arguments of tools mean in it."""
+"""Reads and masks a bundle, and resolves the node, file and time arguments of tools against it."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -26,7 +26,7 @@ from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import SECOND, instant, is_time_of_day, microseconds, parse_time
 
-_LATER = 3600 * SECOND  # a time of day up to so long after the end of the logs is still of their last day
+_GRACE_AFTER_LOGS = 3600 * SECOND  # a time of day up to so long after the end of the logs is still of their last day
 _LONGEST_ARGUMENT = 200  # characters of a time or of a pattern for names
 
 
@@ -42,7 +42,10 @@ class BundleOptions(NamedTuple):
 
 @dataclass(eq=False)
 class OpenBundle:
-    """One incident and its files.  All but `incident` is masked; a caller's argument never is, as that would confirm a guess."""
+    """One incident and its files; everything except `incident` is masked.
+
+    A caller's arguments are never masked, since that would confirm a guessed secret.
+    """
 
     incident: Incident
     mask: Mask
@@ -56,7 +59,7 @@ class OpenBundle:
         return self.shown_names([*known_nodes(self.incident), *(entry.node for entry in self.incident.inputs)])
 
     def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
-        """Return real names by those that answers show."""
+        """Map the masked form of each of `names` to the real name."""
         real = list(dict.fromkeys(filter(None, names)))
         return dict(zip(self.mask(real), real, strict=True))
 
@@ -78,7 +81,7 @@ class OpenBundle:
         return file
 
     def chosen(self, node: str, pattern: str) -> list[TextFile]:
-        """Return the files of a node whose names match a pattern, or contain it; each may be empty."""
+        """Return the files of `node` whose names match or contain `pattern`; an empty argument matches all."""
         files = list(self.files.values())
         if node:
             shown = self.node(node)
@@ -92,7 +95,7 @@ class OpenBundle:
 
     def moment(self, argument: str, text: str) -> int:
         """Return the time that an argument means; one without a date is in the last 24 hours of the logs."""
-        now = instant(_end_of(self.incident) + _LATER * is_time_of_day(text[:_LONGEST_ARGUMENT]))
+        now = instant(_end_of(self.incident) + _GRACE_AFTER_LOGS * is_time_of_day(text[:_LONGEST_ARGUMENT]))
         try:
             return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
         except (ValueError, OverflowError, OSError) as problem:
@@ -110,7 +113,7 @@ class OpenBundle:
         return period
 
     def written(self, time_us: int) -> str:
-        """Return a time as answers write it: in the zone of the logs."""
+        """Format a time in the zone of the logs."""
         return f"{instant(time_us).astimezone(self.incident.zone):%Y-%m-%d %H:%M:%S}"
 
     @property
@@ -124,7 +127,7 @@ class OpenBundle:
 
 @contextmanager
 def open_bundle(sources: Sequence[str], reading: BundleOptions) -> Iterator[OpenBundle]:
-    """Give the bundle that `sources` are; its copies are removed when the context ends.  Raises UserError."""
+    """Yield the bundle read from `sources`; its masked copies are removed on exit.  Raises UserError."""
     roots: list[tuple[Path, str]] = []
     with (
         read_incident(
@@ -163,7 +166,7 @@ def _logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineT
 
 
 def _by_masked_name(files: Sequence[TextFile], mask: Mask) -> dict[str, TextFile]:
-    """Mask what describes the files, and return them in order; names that have become equal get a number."""
+    """Mask the files' names, nodes and remarks, and index them by name; colliding names get a number."""
     named: dict[str, TextFile] = {}
     described = mask([(file.name, file.node, file.remarks) for file in files])
     for file, (name, node, remarks) in zip(files, described, strict=True):

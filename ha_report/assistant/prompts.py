@@ -1,4 +1,4 @@
-"""What an assistant is told: when it connects, and by the prompt `investigate`."""
+"""The instructions that an assistant receives when it connects, and the text of the prompt `investigate`."""
 
 from ha_report.assistant.answers import BEGIN, END
 

@@ -1,4 +1,4 @@
-"""Recognises a message that several logs of a node have, as syslog, the journal and pacemaker.log often do."""
+"""Detects messages that appear in several logs of a node, such as syslog, the journal and pacemaker.log."""
 
 from ha_report.assistant.text_file import TextFile
 from ha_report.incident.model.core import LineFields
@@ -7,7 +7,7 @@ from parsers.logs.unknown_errors import DAEMONS
 
 
 class Repeats:
-    """The messages that one answer has met."""
+    """The messages seen so far while building one answer."""
 
     def __init__(self) -> None:
         self._first_in: dict[tuple[str | None, int, str], TextFile] = {}

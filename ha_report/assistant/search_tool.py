@@ -1,4 +1,4 @@
-"""The tool `search`: finds a pattern in the masked texts, with RE2, whose time grows linearly with them."""
+"""The tool `search`: finds a pattern in the masked texts, in linear time thanks to RE2."""
 
 import time
 from collections import Counter
@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import re2
 
-from ha_report.assistant.answers import LONG_LINE, ROOM, BadArgument, cut, fitting, quoted
+from ha_report.assistant.answers import LONG_LINE, MAX_ANSWER_LENGTH, BadArgument, count_fitting, cut, quoted
 from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
@@ -17,7 +17,7 @@ from ha_report.files.bundle_format import some_of
 from ha_report.incident.incident import ALL_TIMES, Window
 from parsers.logs.line_headers import fields_of
 
-MOST_S = 10  # a search ends after so long, and says where
+TIME_LIMIT_S = 10
 MOST_COUNTED = 2000  # matches beyond those that are skipped
 _LARGEST_PROGRAM = 2000  # instructions of RE2; at worst each is run for each byte
 _LONGEST_PATTERN = 1000
@@ -31,7 +31,7 @@ class _Match(NamedTuple):
 
 
 class _OutOfTime(Exception):
-    """Names the file in which a search was given up."""
+    """The search reached its time limit; the message has the file and line."""
 
 
 def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Window, context: int, skip: int) -> str:
@@ -46,23 +46,25 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     try:
         for match in islice(_matches(bundle, files, regex, period, repeats), skip + MOST_COUNTED):
             matches.append(match)  # noqa: PERF402 - those before the exception are kept
-        is_whole = len(matches) < skip + MOST_COUNTED
+        is_complete = len(matches) < skip + MOST_COUNTED
     except _OutOfTime as place:
-        is_whole = False
-        remarks.append(f"Stopped after {MOST_S} s, in {place}. Give a simpler pattern, or a node, file or period.")
-    if skip and skip >= len(matches) and is_whole:
+        is_complete = False
+        remarks.append(
+            f"Stopped after {TIME_LIMIT_S} s, in {place}. Give a simpler pattern, or a node, file or period."
+        )
+    if skip and skip >= len(matches) and is_complete:
         raise BadArgument(f"There are only {len(matches):,} matches: give a smaller skip.")
-    shown = matches[skip : skip + fitting(_passages(matches[skip:], context), ROOM * 3 // 4)]
+    shown = matches[skip : skip + count_fitting(_passages(matches[skip:], context), MAX_ANSWER_LENGTH * 3 // 4)]
     if (end := skip + len(shown)) < len(matches):
         counts = [f"{file.name} {count}" for file, count in Counter(match.file for match in matches).items()]
         remarks.append(f"Cut. Narrow the search, or repeat the call with skip={end}.")
-        remarks.append(f"Matches{'' if is_whole else ' so far'} by file: {some_of(counts, _MOST_FILES)}.")
+        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {some_of(counts, _MOST_FILES)}.")
     if repeats.count:
         remarks.append(
             f"{repeats.count:,} repeats in other logs of the same node are left out; `file` searches one log."
         )
     remarks += legends(match.file for match in shown)
-    heading = f"{'' if is_whole else 'At least '}{len(matches):,} matching lines in {len(files):,} files searched."
+    heading = f"{'' if is_complete else 'At least '}{len(matches):,} matching lines in {len(files):,} files searched."
     return quoted(heading, [*filter(None, _passages(shown, context))], *remarks)
 
 
@@ -87,7 +89,7 @@ def _compiled(pattern: str) -> Any:
 def _matches(
     bundle: OpenBundle, files: Sequence[TextFile], regex: Any, period: Window, repeats: Repeats
 ) -> Iterator[_Match]:
-    deadline = time.monotonic() + MOST_S
+    deadline = time.monotonic() + TIME_LIMIT_S
     for file in files:
         times = bundle.logs.get(file)
         for page in times.pages(period) if times and period != ALL_TIMES else file.pages:
@@ -110,13 +112,13 @@ def _is_repeat(file: TextFile, number: int, time_us: int, repeats: Repeats) -> b
 
 def _in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:
     """Yield the number of each line that matches, and the characters before its first match."""
-    text, place, number = page.text(), 0, page.first
-    while place <= len(text) and (found := regex.search(text, place)):
+    text, offset, number = page.text(), 0, page.first
+    while offset <= len(text) and (found := regex.search(text, offset)):
         start = found.start()
-        number += text.count(b"\n", place, start)
+        number += text.count(b"\n", offset, start)
         yield number, len(text[text.rfind(b"\n", 0, start) + 1 : start].decode("utf-8", "replace"))
         end = text.find(b"\n", start)
-        place, number = len(text) + 1 if end < 0 else end + 1, number + 1
+        offset, number = len(text) + 1 if end < 0 else end + 1, number + 1
 
 
 def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
@@ -127,7 +129,9 @@ def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
         first = max(number - context, last_number + 1 if file is last_file else 1)
         rows = ["--"] if context and last_file and (file is not last_file or first > last_number + 1) else []
         last_file, last_number = file, min(number + context, file.length)
-        for each in range(first, last_number + 1):
-            mark = ":" if (file, each) in columns else "-"
-            rows.append(f"{file.name}:{file.cited(each)}{mark} {cut(file.line(each), at=columns.get((file, each), 0))}")
+        for line_number in range(first, last_number + 1):
+            mark = ":" if (file, line_number) in columns else "-"
+            rows.append(
+                f"{file.name}:{file.cited(line_number)}{mark} {cut(file.line(line_number), at=columns.get((file, line_number), 0))}"
+            )
         yield "\n".join(rows)

@@ -79,7 +79,7 @@ def _lines_of(page: TextPage) -> list[str]:
 
 
 def pages_of(path: Path) -> Iterator[TextPage]:
-    """Yield the pages of a plain file; what a line has beyond LONGEST_LINE lies between two pages."""
+    """Yield the pages of a plain file; the part of a line beyond LONGEST_LINE is skipped."""
     first, begin = 1, 0
     with path.open("rb") as file:
         while text := file.read(PAGE):

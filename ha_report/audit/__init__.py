@@ -1,1 +1,1 @@
-"""Says whether the next failover will work: rehearses each failure, and joins the result with that of the checks."""
+"""Predicts whether the next failover will work, by simulating ("rehearsing") failures and running the checks."""

@@ -1,4 +1,4 @@
-"""The file in which a site accepts deviations, each with its reason."""
+"""Reads and applies the file of `audit --accept`, in which a site lists the problems that it accepts."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
@@ -10,12 +10,12 @@ from ha_report.incident.results.audit import Problem
 from ha_report.knowledge.toml_files import parsed
 from ha_report.translation import Phrase
 
-_TEXTS = ("check", "reason", "resource", "node", "cluster")
+_STRING_KEYS = ("check", "reason", "resource", "node", "cluster")
 _HINT = 'An entry is [[accept]] with check = "NAME" and reason = "...", and may have resource, node, cluster and until.'
 
 
 class Deviation(NamedTuple):
-    """An entry of the file; what it leaves out matches anything."""
+    """An [[accept]] entry; an omitted key matches anything."""
 
     check: str
     reason: str
@@ -54,7 +54,7 @@ def _mistake(entry: Mapping[str, Any], checks: Collection[str]) -> str | None:
     for key, value in entry.items():
         if key not in Deviation._fields:
             return f"unknown key {key!r}"
-        if key in _TEXTS and not (isinstance(value, str) and value.strip()):
+        if key in _STRING_KEYS and not (isinstance(value, str) and value.strip()):
             return f"{key} must be a text that is not empty"
         if key == "until" and (not isinstance(value, date) or isinstance(value, datetime)):
             return "until must be a date without quotes, such as 2027-03-31"
@@ -67,11 +67,11 @@ def with_acceptance(
     problems: Sequence[Problem], deviations: Iterable[Deviation], cluster: str | None, today: date
 ) -> tuple[list[Problem], list[str]]:
     """Return the problems, the accepted ones with their reasons, and a note on each entry that has no effect."""
-    ours = [entry for entry in deviations if entry.cluster in (None, cluster)]
-    valid = [entry for entry in ours if entry.until is None or entry.until >= today]
+    applicable = [entry for entry in deviations if entry.cluster in (None, cluster)]
+    valid = [entry for entry in applicable if entry.until is None or entry.until >= today]
     notes: list[str] = [
         Phrase("The acceptance of {check} ended on {date}.", check=entry.check, date=str(entry.until))
-        for entry in ours
+        for entry in applicable
         if entry not in valid
     ]
     notes += [
@@ -87,7 +87,7 @@ def _subjects(problem: Problem) -> list[tuple[str | None, str | None]]:
 
 
 def _reason(problem: Problem, deviations: Sequence[Deviation]) -> str | None:
-    """Return why a problem is accepted; None unless that goes for all its resources and nodes."""
+    """Return why a problem is accepted; None unless it is accepted for all its resources and nodes."""
     reasons = [
         next((entry.reason for entry in deviations if entry.covers(problem, *subject)), None)
         for subject in _subjects(problem)

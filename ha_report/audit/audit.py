@@ -1,4 +1,4 @@
-"""Joins the rehearsal and the checks into one result."""
+"""Combines the simulated failures and the configuration checks into one audit result."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -20,8 +20,8 @@ from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, Ch
 from ha_report.times import local_zone, utc
 from ha_report.translation import Phrase
 
-# Checks whose faults the rehearsal can show with their consequences, and the kinds of causes that it then has.
-_ALSO_REHEARSED = {
+# Checks that overlap with the simulation, each with the kinds of obstacles that report the same fault.
+_OBSTACLES_BY_CHECK = {
     "leftover-constraints": ("left-by-move",),
     "fail-counts": ("fail-count",),
     "maintenance": ("maintenance-mode", "node-maintenance", "resource-maintenance", "unmanaged"),
@@ -42,7 +42,7 @@ _ALSO_REHEARSED = {
     "on-fail-ignore": ("on-fail",),
 }
 _MOST_MERGED = 4  # sentences in one title
-_OF_ONE_PARAMETER = (
+_PER_ITEM_CHECKS = (
     "files-present",
     "accounts-present",
     "certificates",
@@ -59,7 +59,10 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
     """Return the audit of a cluster."""
     rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
-    found = [*rehearsal.problems, *(_problem(fault) for fault in faults if not _is_shown(fault, rehearsal.problems))]
+    found = [
+        *rehearsal.problems,
+        *(_problem(fault) for fault in faults if not _is_reported_by_simulation(fault, rehearsal.problems)),
+    ]
     found.sort(key=lambda problem: list(CheckLevel).index(problem.level))
     today = datetime.now(local_zone()).date()
     problems, notes = with_acceptance(in_original_lines(found, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
@@ -102,17 +105,17 @@ def _problem(fault: CheckResult) -> Problem:
 
 def _merged(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """Return one entry for the faults that one check finds on several nodes or in several settings."""
-    alike: dict[object, list[Problem]] = {}
+    groups: dict[object, list[Problem]] = {}
     for number, problem in enumerate(problems):
-        alike.setdefault(number if problem.scenarios else (problem.rule, problem.level, str(problem.why)), []).append(
+        groups.setdefault(number if problem.scenarios else (problem.rule, problem.level, str(problem.why)), []).append(
             problem
         )
-    parts = (group[at : at + _MOST_MERGED] for group in alike.values() for at in range(0, len(group), _MOST_MERGED))
+    parts = (group[at : at + _MOST_MERGED] for group in groups.values() for at in range(0, len(group), _MOST_MERGED))
     return tuple(reduce(_joined, part) for part in parts)
 
 
 def _joined(first: Problem, second: Problem) -> Problem:
-    fixes = [[_bound(step, problem.place) for step in problem.fix] for problem in (first, second)]
+    fixes = [[_on_node(step, problem.place) for step in problem.fix] for problem in (first, second)]
     known = {(str(step), getattr(step, "node", None)) for step in fixes[0]}
     return first._replace(
         sentence=Phrase.joined((Phrase("{sentence}.", sentence=first.sentence), second.sentence)),
@@ -123,27 +126,27 @@ def _joined(first: Problem, second: Problem) -> Problem:
     )
 
 
-def _bound(step: str, node: str | None) -> str:
-    """Return a step of a fix; a command for the problem's own node then names that node."""
+def _on_node(step: str, node: str | None) -> str:
+    """Return a step of a fix, with a system command assigned to `node` unless it already has one."""
     return step.on(node) if isinstance(step, Command) and step.node is None and step.tool == "system" else step
 
 
-def _has_thing(problem: Problem, fault: CheckResult) -> bool:
+def _is_about_same_item(problem: Problem, fault: CheckResult) -> bool:
     """Return whether a problem is about the path or account of a fault."""
     paths = [word for word in fault.sentence.split() if word.startswith("/")]
     shares_line = not {line.text for line in fault.proof}.isdisjoint(line.text for line in problem.proof)
     return shares_line or any(path.rstrip(",") in problem.why for path in paths)
 
 
-def _is_shown(fault: CheckResult, problems: Sequence[Problem]) -> bool:
-    """Return whether the rehearsal reports the fault of a check, and as no less severe."""
-    if fault.id == "free-space":  # of a node, so the same line of df tells that it is the same fault
+def _is_reported_by_simulation(fault: CheckResult, problems: Sequence[Problem]) -> bool:
+    """Return whether the simulation already reports the fault of a check, with at least the same severity."""
+    if fault.id == "free-space":  # it names no resource, so match it by the line of df
         return any(line in problem.proof for problem in problems for line in fault.proof)
-    levels, kinds = [*CheckLevel, None], _ALSO_REHEARSED.get(fault.id, ())
+    levels, kinds = [*CheckLevel, None], _OBSTACLES_BY_CHECK.get(fault.id, ())
     return any(
         kind in kinds and fault.resource in (None, resource) and fault.node in (None, node, *problem.nodes)
         for problem in (problems if kinds else ())
         if levels.index(problem.level) <= levels.index(fault.level)
-        and (fault.id not in _OF_ONE_PARAMETER or _has_thing(problem, fault))
+        and (fault.id not in _PER_ITEM_CHECKS or _is_about_same_item(problem, fault))
         for kind, resource, node in problem.causes
     )

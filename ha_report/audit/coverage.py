@@ -1,4 +1,7 @@
-"""What the tests of needs did not cover, and the differences between nodes that touch no need."""
+"""Finds gaps in the audit's tests of spare nodes, and harmless differences between nodes.
+
+A service's "needs" are the files, accounts and ports that it uses; `collect` records them and tests them on each node.
+"""
 
 from collections.abc import Iterator
 
@@ -28,13 +31,13 @@ _SUPPORTING_FILES = {"sockets.txt", "ip_addr.txt", "disks.txt"}
 
 
 def records_needs(incident: Incident) -> bool:
-    """Say whether the collector of these files tried to record needs."""
+    """Return whether the collector of these files tried to record needs."""
     return any(system_of(incident, node).needs for node in known_nodes(incident))
 
 
 @per_incident
 def _takeovers(incident: Incident) -> list[Inquiry]:
-    """Return each running service with each of its spares."""
+    """Return each pair of a running service and a spare node that could take it over."""
     with_needs = (row for row in services(incident) if not _WITHOUT_NEEDS.match(row.configured.agent or ""))
     inquiries = (inquiry_into(incident, row.configured.id, node) for row in with_needs for node in row.spares)
     return [inquiry for inquiry in inquiries if inquiry and runs_elsewhere(inquiry)]
@@ -62,7 +65,7 @@ def _has_supporting_files(incident: Incident, node: str) -> bool:
 
 
 def cut_files(incident: Incident) -> tuple[str, ...]:
-    """Return the files on the nodes' state that are not whole; no check needs a log from its beginning."""
+    """Return the truncated files that describe the nodes' state; truncated logs do not affect the checks."""
     with_facts = {file.file for file in incident.facts}
     return tuple(file.path for file in incident.inputs if file.is_cut_off and file.path in with_facts)
 
@@ -75,7 +78,7 @@ def coverage_notes(incident: Incident) -> Iterator[str]:
 
 
 def differences_of(incident: Incident) -> tuple[str, ...]:
-    """Return the files, packages and kernel settings that differ between a service's node and a spare, and are no problem."""
+    """Return the files, packages and kernel settings that differ harmlessly between a service's node and a spare."""
     takeovers = [row for row in _takeovers(incident) if _is_covered(row)]
     faults = [fault for row in takeovers for fault in spare_faults(incident, row.resource, row.node)]
     faulty = {fault.thing for fault in faults}
@@ -86,21 +89,23 @@ def differences_of(incident: Incident) -> tuple[str, ...]:
 
 def _differing(service: SpareComparison) -> Iterator[str]:
     yield from filter(service.has_other_settings, service.digests)
-    if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # one may hide files
+    if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # a fault may hide files
         yield from _on_one_node(service)
     yield from (
         name for name, here, there, _ in other_releases(service) if feature_release(here) == feature_release(there)
     )
-    own, good = (
+    spare_values, active_values = (
         {row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values()
     )
-    yield from (name for name, value in own.items() if good.get(name, value) != value)
+    yield from (name for name, value in spare_values.items() if active_values.get(name, value) != value)
 
 
 def _on_one_node(service: SpareComparison) -> Iterator[str]:
     """Yield the files that only one node has, unless they move with the service or bear a node's name."""
-    good, own = ({row.word(0) for row in rows} for rows in (service.at_home("digest"), service.on_spare("digest")))
-    for path in good ^ own:
+    active_paths, spare_paths = (
+        {row.word(0) for row in rows} for rows in (service.at_home("digest"), service.on_spare("digest"))
+    )
+    for path in active_paths ^ spare_paths:
         is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
         if not (is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())):
             yield path

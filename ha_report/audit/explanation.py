@@ -1,9 +1,9 @@
-"""Why a service is down after a rehearsed failure: the last causes behind the scheduler's reasons."""
+"""Explains why a service is down after a simulated failure, by tracing the scheduler's reasons to their roots."""
 
 from collections.abc import Iterator
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
-from ha_report.audit.simulate_failure import Played
+from ha_report.audit.simulate_failure import SimulationResult
 from ha_report.diagnosis.reason_chain.attribute_agents import OF_CONNECTIVITY, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import followed
@@ -24,25 +24,25 @@ _PREFERENCES = ("apart", "avoids", "equal", "near", "prefers", "score", "stickin
 _MINOR = (*_PREFERENCES, "clone-max", "clone-node-max", "promoted-max", "unexplained")
 _PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node", "anti-colocation")
 _ONLY_NODE = FailoverObstacle("only-node", Phrase("The cluster has no other node."))
-_OF_LOST_NODES = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
+_NODE_LOSS_KINDS = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
 
 
 class ScenarioExplainer:
-    """Explains the end of one failure, which happened on `node`."""
+    """Explains the outcome of one simulated failure on `node`."""
 
-    def __init__(self, incident: Incident, file: str, played: Played, node: str) -> None:
-        self._incident, self._file, self._played, self._node = incident, file, played, node
-        self._explainer = Explainer(played.after)
+    def __init__(self, incident: Incident, file: str, result: SimulationResult, node: str) -> None:
+        self._incident, self._file, self._result, self._node = incident, file, result, node
+        self._explainer = Explainer(result.after)
 
     def causes(self, fate: Fate, first_stopped: str | None) -> list[FailoverObstacle]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
-        moment = self._played.after.moment
-        containers = {node.name for node in moment.nodes if node.is_in_bundle}
+        cluster = self._result.after.moment
+        containers = {node.name for node in cluster.nodes if node.is_in_bundle}
         answers = [row for row in self._explainer.answers(first_stopped or fate.service) if row.node not in containers]
         if fate.ending is ServiceOutcome.UNPROMOTED:
             answers = [answer for answer in answers if answer.verdict is NodeVerdict.RUNS]
         found = [cause for answer in answers for cause in self._of_answer(answer)]
-        found = [*self._played.failed.get(fate.service, ()), *found]
+        found = [*self._result.failed.get(fate.service, ()), *found]
         distinct = list({str(cause.sentence): cause for cause in found}.values())
         causes = [cause for cause in distinct if cause.kind not in _MINOR]
         if not causes:
@@ -53,35 +53,35 @@ class ScenarioExplainer:
         if not all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
             return causes
         # A constraint on one member, or on another resource, may not have been meant for the whole service.
-        own = (None, fate.service, *(fate.stopped or ()), *self._only_member(fate.service))
-        return [cause._replace(is_certain=False, is_intended=cause.resource in own) for cause in causes]
+        service_names = (None, fate.service, *(fate.stopped or ()), *self._only_member(fate.service))
+        return [cause._replace(is_certain=False, is_intended=cause.resource in service_names) for cause in causes]
 
     def _only_member(self, service: str) -> list[str]:
         members = primitives_in(self._incident, service)
         return members if len(members) == 1 else []
 
     def _of_answer(self, answer: PlacementAnswer) -> Iterator[FailoverObstacle]:
-        """Yield all that has to change on a node; on that of the failure, only what holds for all nodes."""
-        last = [leaf for reason in answer.reasons for leaf in without_dependencies(reason)]
+        """Yield all obstacles on a node; for the failed node, only the cluster-wide ones."""
+        roots = [leaf for reason in answer.reasons for leaf in without_dependencies(reason)]
         if answer.node == self._node:
-            last = [reason for reason in last if reason.node is None]
-        direct = [reason for reason in last if reason.kind not in ("colocation", "with-group") and "waits-" not in reason.kind]  # fmt: skip
-        for reason in direct or (last if answer.node != self._node else ()):
+            roots = [reason for reason in roots if reason.node is None]
+        direct = [reason for reason in roots if reason.kind not in ("colocation", "with-group") and "waits-" not in reason.kind]  # fmt: skip
+        for reason in direct or (roots if answer.node != self._node else ()):
             yield from self._of_reason(reason)
 
     def _of_reason(self, reason: Reason) -> Iterator[FailoverObstacle]:
-        if reason.kind in _OF_LOST_NODES and (reason.node == self._node or reason.kind == "guest-offline"):
+        if reason.kind in _NODE_LOSS_KINDS and (reason.node == self._node or reason.kind == "guest-offline"):
             return
         if is_after_failure(reason) and not reason.line:  # one that the rehearsal added
-            starts = self._played.barred
+            starts = self._result.start_obstacles
             yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
             return
         cause = _cause(self._incident, self._file, reason)
         yield self._by_attribute(cause, reason) if reason.kind == "location" else cause
 
     def _by_attribute(self, cause: FailoverObstacle, reason: Reason) -> FailoverObstacle:
-        """Return a ban as what it is if its rule follows an attribute of the node: that may be a state, and no decision."""
-        attribute = next((each for each in reason.because if each.kind == "node-attribute"), None)
+        """Reclassify a ban whose rule tests a node attribute, since it may reflect a state rather than an intention."""
+        attribute = next((condition for condition in reason.because if condition.kind == "node-attribute"), None)
         if attribute is None:
             return cause
         setter = attribute_setters(self._incident).get(attribute.name)
@@ -97,10 +97,10 @@ class ScenarioExplainer:
         )
 
 
-def absent_nodes(incident: Incident, file: str, moment: ClusterModel) -> list[FailoverObstacle]:
+def absent_nodes(incident: Incident, file: str, cluster: ClusterModel) -> list[FailoverObstacle]:
     """Return why a cluster has only one node online."""
-    absent = (node for node in moment.nodes if not node.is_remote and (node.unclean or not node.online))
-    causes = [_cause(incident, file, next(node_reasons(moment, node))) for node in absent]
+    absent = (node for node in cluster.nodes if not node.is_remote and (node.unclean or not node.online))
+    causes = [_cause(incident, file, next(node_reasons(cluster, node))) for node in absent]
     return causes or [_ONLY_NODE]
 
 

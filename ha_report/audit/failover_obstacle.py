@@ -20,5 +20,5 @@ class FailoverObstacle(NamedTuple):
 
 
 def in_cib(file: str, *lines: int | None) -> tuple[Source, ...]:
-    """Return the places of lines of the CIB; what the rehearsal added has no line."""
+    """Return the sources for lines of the CIB; elements that the simulation added have no line and are skipped."""
     return tuple(Source(file, line) for line in lines if line)

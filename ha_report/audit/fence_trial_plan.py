@@ -1,4 +1,4 @@
-"""Which node asks which fence device for the power state of which other node, and what the answers mean."""
+"""Plans the power state queries of `audit --try-fencing`, and interprets their results."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -16,8 +16,8 @@ from ha_report.placement.cib_at_time import scheduled
 from ha_report.translation import Phrase
 
 
-class Question(NamedTuple):
-    """What a node is to ask a fence device.  The node looks up the values of the parameters, so no secret travels."""
+class PowerQuery(NamedTuple):
+    """A power state query for a fence device.  The node looks up the parameter values, so no secret is sent."""
 
     device: str
     agent: str
@@ -25,11 +25,11 @@ class Question(NamedTuple):
     node: str
     plug: str
     parameters: tuple[str, ...]
-    timeout_s: int  # of a fencing, which begins with the same question
+    timeout_s: int  # that of a real fencing, which begins with the same query
 
 
-def questions_of(incident: Incident) -> Iterator[Question]:
-    """Yield a question for each device, each of its targets that is up, and the nodes that would have to fence it."""
+def power_queries(incident: Incident) -> Iterator[PowerQuery]:
+    """Yield a query for each device, each of its online targets, and the nodes that would have to fence that target."""
     if (cib := scheduled(incident)) is None:
         return
     online = [node for node in cib.moment.nodes if node.online and not node.unclean and not node.is_guest]
@@ -37,18 +37,18 @@ def questions_of(incident: Incident) -> Iterator[Question]:
         for device in devices_for(incident, target.name):
             for instance in instances_of(incident).get(device.id, [])[:1]:
                 allowed = allowed_nodes(incident, instance)
-                able = [node for node in online if node is not target and node.name in allowed]
+                executors = [node for node in online if node is not target and node.name in allowed]
                 # The fencer prefers the node that monitors the device; each other one is asked for some target.
-                following = sorted(able, key=lambda node: (node.name < target.name, node.name))[:1]
-                for node in dict.fromkeys([*(node for node in able if node in instance.active_on), *following]):
+                following = sorted(executors, key=lambda node: (node.name < target.name, node.name))[:1]
+                for node in dict.fromkeys([*(node for node in executors if node in instance.active_on), *following]):
                     names = tuple(parameters_on(cib.moment, instance, node))
                     agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
                     timeout_s = max(fencing_timeout_ms(incident, device) // 1000, 1)
-                    yield Question(device.id, agent, target.name, node.name, plug, names, timeout_s)
+                    yield PowerQuery(device.id, agent, target.name, node.name, plug, names, timeout_s)
 
 
-def refusal(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> FailoverObstacle | None:
-    """Return what is wrong by the answers of one device on one node; `is_listed` says that it is meant for that node."""
+def trial_obstacle(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> FailoverObstacle | None:
+    """Return the obstacle that one device's results for one target show; `is_listed` is true if it is set up for it."""
     wrong = [trial for trial in trials if trial.answer in (FenceTrialResult.OFF, FenceTrialResult.FAILED)]
     if not wrong:
         return None

@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
-from ha_report.audit.fence_trial_plan import refusal
-from ha_report.audit.last_success import last_proof_of_device
-from ha_report.audit.simulated_cluster import Stage
+from ha_report.audit.fence_trial_plan import trial_obstacle
+from ha_report.audit.last_success import last_success_of_device
+from ha_report.audit.simulated_cluster import Baseline
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -36,46 +36,48 @@ from ha_report.placement.cib.resources import parameters_on, target_role
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Role
 from ha_report.placement.reasons.limits import locations_of
-from ha_report.placement.reasons.reason import shown_name
+from ha_report.placement.reasons.reason import configured_id
 from ha_report.translation import Phrase
 
-_OF_SBD = ("external/sbd", "fence_sbd")
-_OF_PLUGINS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
+_SBD_AGENTS = ("external/sbd", "fence_sbd")
+_PLUGIN_HOST_PARAMETERS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
 
 
-class Device(NamedTuple):
-    """A fence device as it stands to one node."""
+class DeviceForTarget(NamedTuple):
+    """Whether a fence device can fence one particular node."""
 
     name: str
     covers: bool | None  # None: the cluster asks the device
     fault: FailoverObstacle | None
-    hosts: FailoverObstacle | None = None  # of one that does not cover the node: the list that lacks it
+    hosts: FailoverObstacle | None = None  # the host list that lacks the node, if `covers` is false
     has_answered: bool = False  # when it was asked for the node's power state
 
 
 class FencingSetup:
     """The fence devices of a cluster."""
 
-    def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial] = ()) -> None:
-        self._incident, self._stage, self._file, self._trials = incident, stage, file, trials
-        parts = (part for top in stage.moment.resources for part in top.walk())
-        self._devices = {shown_name(part): part for part in parts if part.is_fence_device and not part.removed}
+    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[Trial] = ()) -> None:
+        self._incident, self._baseline, self._file, self._trials = incident, baseline, file, trials
+        parts = (part for top in baseline.moment.resources for part in top.walk())
+        self._devices = {configured_id(part): part for part in parts if part.is_fence_device and not part.removed}
 
     def after_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
         """Return whether a node can be fenced, and why not."""
-        if not is_on(self._stage.moment.options, "fencing-enabled"):
+        if not is_on(self._baseline.moment.options, "fencing-enabled"):
             return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
         if resets_itself(self._incident, lost.name):
             return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
-        survivors = [node for node in self._stage.members if node is not lost]
+        survivors = [node for node in self._baseline.members if node is not lost]
         devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
         levels = self._levels(lost, devices) or [[device] for device in devices.values()]
-        levels = [self._switching(level) for level in levels if all(device.covers is not False for device in level)]
+        levels = [
+            self._with_switch_check(level) for level in levels if all(device.covers is not False for device in level)
+        ]
         working = [level for level in levels if not any(device.fault for device in level)]
         if working and any(lost.name in nodes for _, nodes in wrong_targets(self._incident)):  # a check reports that
             return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), []
         if working:
-            return self._by(max(working, key=_strength), lost), []
+            return self._fenced_by(max(working, key=_level_rank), lost), []
         causes = list(dict.fromkeys(device.fault for level in levels for device in level if device.fault))
         if any(all(device.fault is None or not device.fault.is_certain for device in level) for level in levels):
             doubts = [cause._replace(is_certain=False) for cause in causes]
@@ -83,8 +85,8 @@ class FencingSetup:
         sentence = Phrase("{node} cannot be fenced.", node=lost.name)
         return Precondition(Holds.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
 
-    def _switching(self, level: list[Device]) -> list[Device]:
-        """Return the devices of a level; if none of them switches anything, with that as their fault."""
+    def _with_switch_check(self, level: list[DeviceForTarget]) -> list[DeviceForTarget]:
+        """Return the devices of a fencing level, marked as faulty if none of them can cut off a hung node."""
         elements = [self._devices[device.name].element for device in level if device.name in self._devices]
         if not elements or any(element.attrib.get("type") not in NO_SWITCHES for element in elements):
             return level
@@ -96,14 +98,14 @@ class FencingSetup:
         )
         return [device._replace(fault=cause) for device in level]
 
-    def _by(self, level: list[Device], lost: Node) -> Precondition:
-        """Return that a level is to fence a node, and what shows that it can."""
+    def _fenced_by(self, level: list[DeviceForTarget], lost: Node) -> Precondition:
+        """Return the precondition for a node that `level` would fence, with the evidence that its devices work."""
         names = [device.name for device in level]
         words = {"devices": listed(names), "node": lost.name}
         if all(device.has_answered for device in level):
             sentence = Phrase("{devices} has just reported the power state of {node}. Nothing was switched.", **words)
             return Precondition(Holds.YES, sentence, is_tried=True)
-        proof = Phrase.joined(last_proof_of_device(self._incident, name) for name in names)
+        proof = Phrase.joined(last_success_of_device(self._incident, name) for name in names)
         if all(device.covers for device in level):
             return Precondition(Holds.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof)
         sentence = Phrase(
@@ -111,39 +113,45 @@ class FencingSetup:
         )
         return Precondition(Holds.NOT_KNOWN, sentence, proof=proof)
 
-    def _levels(self, lost: Node, devices: dict[str, Device]) -> list[list[Device]]:
+    def _levels(self, lost: Node, devices: dict[str, DeviceForTarget]) -> list[list[DeviceForTarget]]:
         """Return the devices of each fencing level of a node: all of one level have to succeed."""
         found = []
-        for level in children(self._stage.document.section("configuration", "fencing-topology"), "fencing-level"):
-            if _is_for(level, lost):
+        for level in children(self._baseline.document.section("configuration", "fencing-topology"), "fencing-level"):
+            if _level_targets(level, lost):
                 names = re.findall(r"[^\s,]+", level.attrib.get("devices", ""))
-                found.append([devices.get(name) or self._unknown(name, level, lost) for name in names])
+                found.append([devices.get(name) or self._unconfigured_device(name, level, lost) for name in names])
         return found
 
-    def _unknown(self, name: str, level: Element, lost: Node) -> Device:
+    def _unconfigured_device(self, name: str, level: Element, lost: Node) -> DeviceForTarget:
         sentence = Phrase(
             "A fencing level of {node} names {device}, which is not configured.", node=lost.name, device=name
         )
         fix = (Phrase("Correct the fencing level {id}.", id=level.attrib.get("id", "")),)
-        return Device(name, None, FailoverObstacle("unknown-device", sentence, in_cib(self._file, level.line), fix))
+        return DeviceForTarget(
+            name, None, FailoverObstacle("unknown-device", sentence, in_cib(self._file, level.line), fix)
+        )
 
-    def _device(self, name: str, lost: Node, survivors: list[Node]) -> Device:
+    def _device(self, name: str, lost: Node, survivors: list[Node]) -> DeviceForTarget:
         device = self._devices[name]
-        parameters = parameters_on(self._stage.moment, device, survivors[0])
+        parameters = parameters_on(self._baseline.moment, device, survivors[0])
         lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
         check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
         if check == "static-list" and lost.key not in map(str.lower, listed_hosts(parameters)):
-            return Device(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
-        named = (host for key in _OF_PLUGINS for host in parameters.get(key, "").lower().replace(",", " ").split())
+            return DeviceForTarget(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
+        named = (
+            host
+            for key in _PLUGIN_HOST_PARAMETERS
+            for host in parameters.get(key, "").lower().replace(",", " ").split()
+        )
         covers = True if check in ("static-list", "none") or lost.key in named else None
-        if device.element.attrib.get("type") in _OF_SBD and not lists:
+        if device.element.attrib.get("type") in _SBD_AGENTS and not lists:
             covers = _has_slot(self._incident, lost) or covers
         answers = [trial for trial in self._trials if (trial.device, trial.target) == (name, lost.name)]
-        fault = next(self._faults(name, lost, survivors), None) or refusal(
+        fault = next(self._faults(name, lost, survivors), None) or trial_obstacle(
             self._incident, answers, is_listed=bool(covers)
         )
         has_answered = bool(answers) and all(trial.answer is FenceTrialResult.ON for trial in answers)
-        return Device(name, covers or has_answered or None, fault, has_answered=has_answered)
+        return DeviceForTarget(name, covers or has_answered or None, fault, has_answered=has_answered)
 
     def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> FailoverObstacle:
         lines = in_cib(self._file, *(line_of(parameters[parameter]) for parameter in lists))
@@ -176,7 +184,7 @@ class FencingSetup:
             yield FailoverObstacle("device-banned", sentence, lines, fix, resource=name)
             return
         yield from self._not_installed(name, allowed)
-        counts = [fail_count(self._stage.moment, device, node) for node in allowed]
+        counts = [fail_count(self._baseline.moment, device, node) for node in allowed]
         if all(count.failures >= INFINITY for count in counts):
             nodes = listed(node.name for node in allowed)
             sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)
@@ -196,7 +204,7 @@ class FencingSetup:
             )
             yield FailoverObstacle("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
 
-    def _uncovered(self, lost: Node, devices: list[Device]) -> FailoverObstacle:
+    def _uncovered(self, lost: Node, devices: list[DeviceForTarget]) -> FailoverObstacle:
         lists = [device.hosts for device in devices if device.hosts]
         fix = [step for hosts in lists for step in hosts.fix]
         if not fix and lists:
@@ -215,19 +223,19 @@ class FencingSetup:
         )
 
 
-def _strength(level: list[Device]) -> tuple[bool, bool]:
+def _level_rank(level: list[DeviceForTarget]) -> tuple[bool, bool]:
     return all(device.has_answered for device in level), all(device.covers for device in level)
 
 
 def _has_slot(incident: Incident, node: Node) -> bool:
-    """Say whether a node has a slot on each disk of sbd whose slots are known."""
+    """Return whether a node has a slot on each disk of sbd whose slots are known."""
     slots = [slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots]
     return bool(slots) and {slot.disk for slot in slots} == {
         slot.disk for slot in slots if slot.node.lower() == node.key
     }
 
 
-def _is_for(level: Element, node: Node) -> bool:
+def _level_targets(level: Element, node: Node) -> bool:
     attributes = level.attrib
     if "target-attribute" in attributes:
         return node.attributes.get(attributes["target-attribute"]) == attributes.get("target-value")

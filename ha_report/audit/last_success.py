@@ -1,4 +1,4 @@
-"""The last real proof that a failover can work: when a service ran on its spare node, and when a fence device worked."""
+"""Finds when a service last ran on its spare node, and when a fence device last worked."""
 
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.event_lookups import events_of, results_of
@@ -17,8 +17,8 @@ from ha_report.translation import Phrase
 _MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
 
 
-def with_last_proof(incident: Incident, fate: Fate) -> Fate:
-    """Return the fate of a service that moves, with the time up to which all its members had run on the new node."""
+def with_last_run(incident: Incident, fate: Fate) -> Fate:
+    """Add to the outcome of a moving service when all of its members last ran on the new node."""
     if fate.ending is not ServiceOutcome.MOVES or len(fate.nodes) != 1 or None in incident.window_us:
         return fate
     times = [_last_ran(incident, name, fate.nodes[0]) for name in primitives_in(incident, fate.service)]
@@ -38,18 +38,18 @@ def _last_ran(incident: Incident, name: str, node: str) -> int | None:
     return stops[-1] if stops and not has_failed else None
 
 
-def last_proof_of_device(incident: Incident, device: str) -> str:
+def last_success_of_device(incident: Incident, device: str) -> str:
     """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
     results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
-    done = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and worked(row))]
+    fencing_times = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and worked(row))]
     words = {"device": device}
     fenced = (
-        Phrase("{device} last fenced a node {when}.", when=_ago(incident, done[-1]), **words)
-        if done
+        Phrase("{device} last fenced a node {when}.", when=_ago(incident, fencing_times[-1]), **words)
+        if fencing_times
         else Phrase("These files show no fencing by {device}.", **words)
     )
-    good = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
-    passed = [(row.time_us, row.node) for row in good if row.time_us and row.node and row.interval_ms]
+    good_monitors = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
+    passed = [(row.time_us, row.node) for row in good_monitors if row.time_us and row.node and row.interval_ms]
     passed += [(stay.begin_us, stay.node) for stay in stays_of(incident, device) if stay.first.is_exact]
     if not passed:
         return fenced

@@ -1,4 +1,4 @@
-"""Puts what goes wrong in the rehearsal into words: one problem for each cause, however many failures and services show it."""
+"""Turns the simulation's results into problems: one per cause, however many failures and services it affects."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -37,12 +37,12 @@ class ServiceProblem(NamedTuple):
     """What goes wrong for one service in one scenario."""
 
     kind: ProblemKind
-    fate: Fate | None  # None: the cluster itself has it
+    fate: Fate | None  # None: no particular service is affected
     causes: tuple[FailoverObstacle, ...]
 
     @property
     def level(self) -> CheckLevel:
-        """It will fail if a service is down afterwards, for causes that are all certain."""
+        """WILL_FAIL if a service ends up down for certain, ADVICE if that is intended, else AT_RISK."""
         if self.causes and all(cause.is_intended for cause in self.causes):
             return CheckLevel.ADVICE
         is_down = self.fate is not None and self.fate.ending in _DOWN
@@ -78,19 +78,19 @@ def with_problems(
     drafts: dict[tuple[object, ...], _Draft] = {}
     by_cause: dict[tuple[str, str], _Draft] = {}  # by sentence and service
     for number, (scenario, troubles) in enumerate(outcomes):
-        for alike in _by_causes(troubles):
-            draft = _Draft(scenario, alike)
-            pairs = [(str(cause.sentence), service) for cause in alike[0].causes for service in draft.services]
-            key = _key(alike[0]), tuple(draft.services), scenario.resources
+        for group in _by_causes(troubles):
+            draft = _Draft(scenario, group)
+            pairs = [(str(cause.sentence), service) for cause in group[0].causes for service in draft.services]
+            key = _key(group[0]), tuple(draft.services), scenario.resources
             if scenario.resources and pairs and all(pair in by_cause for pair in pairs):
                 draft = by_cause[pairs[0]]  # it only shows again what is reported already
-            elif alike[0].kind is ProblemKind.FENCING:  # one device can serve many nodes
-                draft = drafts.setdefault((ProblemKind.FENCING, _key(alike[0])[-1]), _Draft(scenario, []))
-                draft.troubles = sorted([*draft.troubles, *alike], key=lambda trouble: trouble.fate is None)
+            elif group[0].kind is ProblemKind.FENCING:  # one device can serve many nodes
+                draft = drafts.setdefault((ProblemKind.FENCING, _key(group[0])[-1]), _Draft(scenario, []))
+                draft.troubles = sorted([*draft.troubles, *group], key=lambda trouble: trouble.fate is None)
                 draft.nodes.append(scenario.node)
-            elif alike[0].kind is ProblemKind.NO_RECOVERY:  # one setting can hold many resources
+            elif group[0].kind is ProblemKind.NO_RECOVERY:  # one setting can hold many resources
                 draft = drafts.setdefault(key[0], _Draft(scenario, []))
-                draft.troubles += alike
+                draft.troubles += group
             else:
                 draft = drafts.setdefault(key, draft)
                 draft.nodes.append(scenario.node)
@@ -122,7 +122,7 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
     first = draft.troubles[0]
     distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
     causes = distinct[:_MOST_CAUSES]
-    why = [_told(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
+    why = [_obstacle_text(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
     if more := len(distinct) - len(causes):
         why.append(Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more))
     fixes = {tuple(map(str, cause.fix)): cause.fix for cause in causes}
@@ -142,7 +142,7 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
     )
 
 
-def _told(cause: FailoverObstacle) -> str:
+def _obstacle_text(cause: FailoverObstacle) -> str:
     words = {"resource": cause.resource, "node": cause.node}
     if cause.rc is None or cause.kind not in _WITH_KNOWN_RESULT:
         return cause.sentence
@@ -156,7 +156,7 @@ def _condition(draft: _Draft) -> str:
     scenario = draft.scenario
     if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is ProblemKind.NO_RECOVERY:
         if len(draft.services) > 1:
-            return Phrase("If one of {resources} fails", resources=_all_of(draft.services))
+            return Phrase("If one of {resources} fails", resources=_full_list(draft.services))
         return Phrase("If {resource} fails on {node}", resource=draft.services[0], node=scenario.node)
     if scenario.resources and draft.troubles[0].kind is not ProblemKind.NO_RECOVERY:
         return Phrase(
@@ -172,16 +172,16 @@ def _condition(draft: _Draft) -> str:
 def _consequence(draft: _Draft) -> str:
     first = draft.troubles[0]
     fates = [trouble.fate for trouble in draft.troubles if trouble.fate]
-    names, count = _all_of(draft.services), len(draft.services)
+    names, count = _full_list(draft.services), len(draft.services)
     if first.kind is ProblemKind.FENCING:
-        return _of_fencing(first, names)
+        return _fencing_consequence(first, names)
     if first.kind is ProblemKind.NO_RECOVERY:
         return Phrase("the cluster does not move it")
     if first.kind is ProblemKind.QUORUM:
         return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
     if first.level is CheckLevel.ADVICE:
         return Phrase("{consequence}, as configured", consequence=_down(fates))
-    if {cause.kind for cause in first.causes} == {"no-address"}:  # some servers start all the same, out of reach
+    if {cause.kind for cause in first.causes} == {"no-address"}:  # some servers still start, but are unreachable
         nodes = listed(cause.node for cause in first.causes if cause.node)
         return Phrase("{services} will not work on {node}", services=names, node=nodes)
     is_doubt = first.kind is ProblemKind.START and all(cause.rc is None for cause in first.causes)
@@ -202,11 +202,11 @@ def _consequence(draft: _Draft) -> str:
     return Phrase("{services} may fail to start on {node}", services=names, node=nodes)
 
 
-def _all_of(names: Sequence[str]) -> str:
+def _full_list(names: Sequence[str]) -> str:
     return listed(names, most=len(names))
 
 
-def _of_fencing(trouble: ServiceProblem, services: str) -> str:
+def _fencing_consequence(trouble: ServiceProblem, services: str) -> str:
     if trouble.fate is None:
         is_certain = all(cause.is_certain for cause in trouble.causes)
         return Phrase("it cannot be fenced") if is_certain else Phrase("its fencing may fail")
@@ -227,8 +227,8 @@ def _down(fates: Sequence[Fate]) -> str:
     unpromoted = [fate.service for fate in fates if fate.ending is ServiceOutcome.UNPROMOTED]
     parts = []
     if unpromoted:
-        names, count = _all_of(unpromoted), len(unpromoted)
+        names, count = _full_list(unpromoted), len(unpromoted)
         parts.append(Phrase.counted("{services} is promoted nowhere", "{services} are promoted nowhere", count, services=names))  # fmt: skip
     if stopped:
-        parts.append(Phrase.counted("{services} runs nowhere", "{services} run nowhere", len(stopped), services=_all_of(stopped)))  # fmt: skip
+        parts.append(Phrase.counted("{services} runs nowhere", "{services} run nowhere", len(stopped), services=_full_list(stopped)))  # fmt: skip
     return listed(parts)

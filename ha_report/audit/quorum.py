@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
-from ha_report.audit.simulated_cluster import Stage
+from ha_report.audit.simulated_cluster import Baseline
 from ha_report.diagnosis.advice import QUORUM, start_cluster
 from ha_report.incident.cluster_config.lookups import node_list, stack_facts
 from ha_report.incident.incident import Incident, per_incident
@@ -18,11 +18,11 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
-_PAIR = 2
+_TWO_NODES = 2
 
 
 class Votes(NamedTuple):
-    """How corosync counts votes; what it runs with comes before what its file says."""
+    """The vote settings of corosync; runtime values take precedence over corosync.conf."""
 
     is_known: bool
     expected: int | None
@@ -33,15 +33,15 @@ class Votes(NamedTuple):
     sources: tuple[Source | None, ...]
 
 
-def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
+def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
     """Return whether quorum holds after the loss of a node, and why not."""
-    if stage.moment.no_quorum_policy == "ignore":
+    if baseline.moment.no_quorum_policy == "ignore":
         return Precondition(Holds.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")), []
-    votes, nodes = _votes(incident), [node for node in stage.moment.nodes if not node.is_remote]
-    others = [node for node in stage.members if node is not lost]
+    votes, nodes = _votes(incident), [node for node in baseline.moment.nodes if not node.is_remote]
+    others = [node for node in baseline.members if node is not lost]
     left = sum(_votes_of(incident, node) for node in others) + (votes.device or 0)
     expected = votes.expected or sum(_votes_of(incident, node) for node in node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
-    needed = 1 if votes.two_node and expected <= _PAIR else expected // 2 + 1
+    needed = 1 if votes.two_node and expected <= _TWO_NODES else expected // 2 + 1
     words = {"left": str(left), "expected": str(expected), "needed": str(needed)}
     count = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
     if left >= needed and others:
@@ -57,9 +57,9 @@ def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondi
     if others and (not votes.is_known or votes.device is None):
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
         return Precondition(Holds.NOT_KNOWN, sentence), []
-    absent = [node.name for node in nodes if node not in stage.members]
+    absent = [node.name for node in nodes if node not in baseline.members]
     tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
-    sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _PAIR and not absent else count
+    sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _TWO_NODES and not absent else count
     cause = FailoverObstacle("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
     return Precondition(Holds.NO, count), [cause]
 
@@ -83,7 +83,7 @@ def _votes(incident: Incident) -> Votes:
         is_known=bool(running) or (provider is not None and provider.value == "corosync_votequorum"),
         expected=counting.expected_votes if counting and (running or not node_list(incident)) else None,
         two_node=bool(pair and pair.two_node) and model is None and not breaks_ties,  # corosync then turns it off
-        device=device if device is not None else None if model is not None and not running else 0,
+        device=None if model is not None and not running else device or 0,
         has_device=model is not None or device is not None,
         tie_breaker=(chosen.value if chosen else "lowest") if breaks_ties else None,
         sources=tuple(sources),
@@ -122,12 +122,12 @@ def _fix(incident: Incident, votes: Votes, absent: list[str], nodes: int) -> Ite
         return
     if votes.has_device:
         yield Phrase("Repair the quorum device. This must then show its vote on each node:")
-    elif nodes == _PAIR and votes.tie_breaker:
+    elif nodes == _TWO_NODES and votes.tie_breaker:
         yield Phrase(
             "Replace auto_tie_breaker with two_node: 1 or a quorum device in /etc/corosync/corosync.conf on both nodes, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
-    elif nodes == _PAIR:
+    elif nodes == _TWO_NODES:
         yield Phrase(
             "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"

@@ -1,4 +1,4 @@
-"""Rehearses the loss of each node and the failure of each resource."""
+"""Simulates the loss of each node and the failure of each resource; the audit calls this the rehearsal."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -7,20 +7,20 @@ from typing import NamedTuple
 from ha_report.audit.explanation import ScenarioExplainer, absent_nodes
 from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
 from ha_report.audit.fencing import FencingSetup
-from ha_report.audit.last_success import with_last_proof
+from ha_report.audit.last_success import with_last_run
 from ha_report.audit.problems import ProblemKind, ScenarioOutcome, ServiceProblem, with_problems
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
-from ha_report.audit.simulate_failure import Played, doubts_of, fate_of, play, stopped_members
-from ha_report.audit.simulated_cluster import Instance, Stage
+from ha_report.audit.simulate_failure import SimulationResult, fate_of, possible_obstacles, simulate, stopped_members
+from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.results.audit import AuditedService, Fate, Holds, Rehearsal, Scenario, ServiceOutcome, Trial
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
-from ha_report.placement.cib_at_time import Evaluated, StateFile, latest, latest_configuration, time_of
+from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest, latest_configuration, time_of
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
@@ -30,21 +30,21 @@ NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, 
 
 
 def rehearsal_of(incident: Incident, trials: Sequence[Trial] = (), *, with_resources: bool = True) -> Rehearsal:
-    """Return what the loss of each node does to the services, and `with_resources` the failure of each resource."""
-    state: Evaluated | StateFile | None
+    """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
+    state: EvaluatedCib | StateFile | None
     if state := latest(incident):
-        stage = Stage.at(state.situation)
+        baseline = Baseline.at(state.situation)
     elif state := latest_configuration(incident):
-        stage = Stage.of(state.root, time_of(incident, state))
+        baseline = Baseline.of(state.root, time_of(incident, state))
     else:
         return Rehearsal(notes=(NO_CIB,))
-    director = _Director(incident, stage, state.file, trials)
+    simulator = _Simulator(incident, baseline, state.file, trials)
     outcomes = []
-    if any(stage.running.values()):
-        outcomes = [director.loss(node) for node in stage.moment.nodes if _can_be_lost(node)]
-        outcomes += director.resource_failures() if with_resources else ()
-    services = tuple(_service(name, instances) for name, instances in stage.running.items())
-    notes = tuple(_notes(stage, state, director.left_out))
+    if any(baseline.running.values()):
+        outcomes = [simulator.loss(node) for node in baseline.moment.nodes if _can_be_lost(node)]
+        outcomes += simulator.resource_failures() if with_resources else ()
+    services = tuple(_service(name, instances) for name, instances in baseline.running.items())
+    notes = tuple(_notes(baseline, state, simulator.left_out))
     return Rehearsal(services, *with_problems(incident, outcomes), notes)
 
 
@@ -59,18 +59,18 @@ def _service(name: str, instances: list[Instance]) -> AuditedService:
     return AuditedService(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
 
 
-def _notes(stage: Stage, state: Evaluated | StateFile, left_out: int) -> Iterator[str]:
-    if stage.is_assumed:
+def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, left_out: int) -> Iterator[str]:
+    if baseline.is_assumed:
         yield Phrase(
             "{file} has no status. The rehearsal assumes that all nodes are online and that nothing has failed.", file=state.file
         )  # fmt: skip
     elif state.time_us is not None:
         yield Phrase("The rehearsal starts from the scheduler's last input, {file}.", file=state.file)
-    if not stage.running:
+    if not baseline.running:
         yield Phrase("{file} has no resources other than fence devices.", file=state.file)
-    if stopped := [name for name, instances in stage.running.items() if not instances]:
+    if stopped := [name for name, instances in baseline.running.items() if not instances]:
         yield Phrase("Not rehearsed, as stopped already: {resources}.", resources=listed(stopped))
-    if unsettled := stage.unsettled:
+    if unsettled := baseline.unsettled:
         yield Phrase(
             "The cluster was about to start, move or recover {resources}. It is not known how that ended, and so the results"
             " for these are not certain.",
@@ -84,7 +84,7 @@ def _notes(stage: Stage, state: Evaluated | StateFile, left_out: int) -> Iterato
         )
 
 
-class _Failing(NamedTuple):
+class _PlannedFailure(NamedTuple):
     """A resource whose failure is to be rehearsed."""
 
     service: str
@@ -92,49 +92,49 @@ class _Failing(NamedTuple):
     reaction: Reaction
 
 
-class _Director:
-    """Plays the failures of one cluster."""
+class _Simulator:
+    """Simulates the failures of one cluster."""
 
-    def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial]) -> None:
-        self._incident, self._stage, self._file = incident, stage, file
-        self._fencing = FencingSetup(incident, stage, file, trials)
-        self._parts, self.left_out = ResourceComponents(stage), 0
+    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[Trial]) -> None:
+        self._incident, self._baseline, self._file = incident, baseline, file
+        self._fencing = FencingSetup(incident, baseline, file, trials)
+        self._components, self.left_out = ResourceComponents(baseline), 0
 
     def loss(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
-        stage = self._stage
-        quorum, no_quorum = (None, []) if node.is_remote else quorum_after(self._incident, stage, node)
+        baseline = self._baseline
+        quorum, no_quorum = (None, []) if node.is_remote else quorum_after(self._incident, baseline, node)
         fencing, no_fencing = self._fencing.after_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
-        if [node] == stage.members:
-            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in stage.running.items() if instances]
-            causes = tuple(absent_nodes(self._incident, self._file, stage.moment))
+        if [node] == baseline.members:
+            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
+            causes = tuple(absent_nodes(self._incident, self._file, baseline.moment))
             return _outcome(scenario, fates, [ServiceProblem(ProblemKind.NO_NODE, fate, causes) for fate in fates])
         if no_quorum:
             return self._without_quorum(scenario, node, no_quorum)
-        outcome = self._played(scenario, self._without(node))
+        outcome = self._evaluate(scenario, self._simulate_loss(node))
         return self._unfenced(outcome, node, no_fencing) if no_fencing else outcome
 
-    def _without(self, node: Node, *, keeps_quorum: bool = True) -> Played:
-        """Play the loss of a node; of a remote node, the connection fails and starts nowhere."""
-        names = self._parts.around_node(node) if keeps_quorum else self._parts.whole()
-        root, connection = self._parts.cib_of(names), node.connection
+    def _simulate_loss(self, node: Node, *, keeps_quorum: bool = True) -> SimulationResult:
+        """Simulate the loss of a node; for a remote node, its connection fails and cannot start anywhere."""
+        names = self._components.around_node(node) if keeps_quorum else self._components.whole()
+        root, connection = self._components.cib_of(names), node.connection
         if connection is None or not node.is_remote:
             root = what_if.without_node(root, node, keeps_quorum=keeps_quorum)
         else:
-            for host in self._stage.members:
+            for host in self._baseline.members:
                 task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
                 failure = what_if.SimulatedFailure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
                 root = what_if.with_failure(root, failure)
-        return play(self._stage, self._incident, root, partial(self._parts.decide, names))
+        return simulate(self._baseline, self._incident, root, partial(self._components.decide, names))
 
     def _without_quorum(self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
-        stage = self._stage
-        if stage.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
-            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in stage.running.items() if instances]
+        baseline = self._baseline
+        if baseline.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
+            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
         else:
-            played = self._without(node, keeps_quorum=False)
-            fates = [*filter(None, (fate_of(stage, self._incident, played, service) for service in played.running))]
+            result = self._simulate_loss(node, keeps_quorum=False)
+            fates = [*filter(None, (fate_of(baseline, self._incident, result, service) for service in result.running))]
         hit = [fate for fate in fates if fate.ending in _DOWN]
         return _outcome(scenario, fates, [ServiceProblem(ProblemKind.QUORUM, fate, tuple(causes)) for fate in hit])
 
@@ -143,7 +143,7 @@ class _Director:
         is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is Holds.NO
         fates, troubles = [], list(outcome.troubles)
         for fate in outcome.scenario.fates:
-            there = [instance for instance in self._stage.running[fate.service] if instance.host is node]
+            there = [instance for instance in self._baseline.running[fate.service] if instance.host is node]
             waits = fate.ending is not ServiceOutcome.CONTINUES and any(
                 instance.resource.needs_fencing for instance in there
             )
@@ -153,27 +153,27 @@ class _Director:
             troubles.append(ServiceProblem(ProblemKind.FENCING, None, tuple(causes)))
         return _outcome(outcome.scenario, fates, troubles)
 
-    def _played(self, scenario: Scenario, played: Played) -> ScenarioOutcome:
-        stage, incident = self._stage, self._incident
-        explanation = ScenarioExplainer(self._incident, self._file, played, scenario.node)
-        fates = [*filter(None, (fate_of(stage, incident, played, service) for service in played.running))]
-        fates, troubles = [with_last_proof(incident, fate) for fate in fates], []
+    def _evaluate(self, scenario: Scenario, result: SimulationResult) -> ScenarioOutcome:
+        baseline, incident = self._baseline, self._incident
+        explanation = ScenarioExplainer(self._incident, self._file, result, scenario.node)
+        fates = [*filter(None, (fate_of(baseline, incident, result, service) for service in result.running))]
+        fates, troubles = [with_last_run(incident, fate) for fate in fates], []
         for fate in fates:
             if fate.ending in _DOWN:
-                stopped = stopped_members(stage.running[fate.service], played.running[fate.service])
+                stopped = stopped_members(baseline.running[fate.service], result.running[fate.service])
                 causes = explanation.causes(fate, stopped[0] if stopped else None)
-                if stage.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
+                if baseline.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
                     fates[fates.index(fate)] = Fate(
                         fate.service, ServiceOutcome.NOT_KNOWN
                     )  # the scores are only assumed
                     continue
                 kind = ProblemKind.START if any(cause.rc is not None for cause in causes) else ProblemKind.NO_NODE
                 troubles.append(ServiceProblem(kind, fate, tuple(causes)))
-                others = [cause for cause in played.beside.get(fate.service, ()) if cause not in causes]
+                others = [cause for cause in result.other_obstacles.get(fate.service, ()) if cause not in causes]
             else:
-                if causes := played.failed.get(fate.service, []):
+                if causes := result.failed.get(fate.service, []):
                     troubles.append(ServiceProblem(ProblemKind.START, fate, tuple(causes)))
-                others = [*doubts_of(stage, incident, played, fate.service)]
+                others = [*possible_obstacles(baseline, incident, result, fate.service)]
             troubles += [
                 ServiceProblem(ProblemKind.START, fate, (cause,)) for cause in others
             ]  # each is a problem of its own
@@ -181,26 +181,26 @@ class _Director:
 
     def resource_failures(self) -> list[ScenarioOutcome]:
         """Return what happens when each resource fails, and does not start on its node again."""
-        waiting: dict[str, list[_Failing]] = {}
-        for service, instance in failing_instances(self._stage):
-            reaction = reaction_to(self._incident, self._stage.moment, instance)
-            waiting.setdefault(service, []).append(_Failing(service, instance, reaction))
+        waiting: dict[str, list[_PlannedFailure]] = {}
+        for service, instance in failing_instances(self._baseline):
+            reaction = reaction_to(self._incident, self._baseline.moment, instance)
+            waiting.setdefault(service, []).append(_PlannedFailure(service, instance, reaction))
         outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0
         while waiting and work < _MOST_WORK:
             batch = self._batch([queue[0] for queue in waiting.values()])
             names = {name for failing, part in batch if failing.reaction.ending is None for name in part}
-            work += self._parts.size(names)
+            work += self._components.size(names)
             for (failing, _), outcome in zip(batch, self._failures(batch, names), strict=True):
-                outcomes[failing.service].append(_with_alike(outcome, waiting[failing.service]))
+                outcomes[failing.service].append(_with_equivalent_failures(outcome, waiting[failing.service]))
             waiting = {service: queue for service, queue in waiting.items() if queue}
         self.left_out = sum(map(len, waiting.values()))
         return [outcome for found in outcomes.values() for outcome in found]
 
-    def _batch(self, candidates: list[_Failing]) -> list[tuple[_Failing, set[str]]]:
-        """Return failures with their parts of the cluster: one, or in a large cluster all that cannot affect each other."""
-        parts, taken = self._parts, set[str]()
-        batch: list[tuple[_Failing, set[str]]] = []
+    def _batch(self, candidates: list[_PlannedFailure]) -> list[tuple[_PlannedFailure, set[str]]]:
+        """Return the failures to simulate together, each with its resources: one, or all independent ones in a large cluster."""
+        parts, taken = self._components, set[str]()
+        batch: list[tuple[_PlannedFailure, set[str]]] = []
         for failing in candidates[:1] if parts.is_small else candidates:
             top = failing.instance.resource.outermost
             if top.id in taken:
@@ -212,8 +212,8 @@ class _Director:
                 taken |= parts.affected(top, names)
         return batch
 
-    def _failures(self, batch: list[tuple[_Failing, set[str]]], names: set[str]) -> Iterator[ScenarioOutcome]:
-        root, played = self._parts.cib_of(names), None
+    def _failures(self, batch: list[tuple[_PlannedFailure, set[str]]], names: set[str]) -> Iterator[ScenarioOutcome]:
+        root, result = self._components.cib_of(names), None
         for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
             interval_ms = monitor_interval_ms(instance)
             failure = what_if.SimulatedFailure(
@@ -223,10 +223,12 @@ class _Director:
         for (service, instance, reaction), part in batch:
             scenario = Scenario(instance.host.name, (), service, (instance.name,))
             if reaction.ending is None:
-                played = played or play(self._stage, self._incident, root, partial(self._parts.decide, names))
-                affected = self._parts.affected(instance.resource.outermost, part)
-                running = {name: found for name, found in played.running.items() if name in affected}
-                yield self._played(scenario, played._replace(running=running))
+                result = result or simulate(
+                    self._baseline, self._incident, root, partial(self._components.decide, names)
+                )
+                affected = self._components.affected(instance.resource.outermost, part)
+                running = {name: found for name, found in result.running.items() if name in affected}
+                yield self._evaluate(scenario, result._replace(running=running))
             else:
                 fate = Fate(service, reaction.ending)
                 cause = FailoverObstacle(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
@@ -237,8 +239,8 @@ class _Director:
                 )
 
 
-def _with_alike(outcome: ScenarioOutcome, queue: list[_Failing]) -> ScenarioOutcome:
-    """Take the first failure off the queue of a group; if it does no harm, also those after it that are set up alike."""
+def _with_equivalent_failures(outcome: ScenarioOutcome, queue: list[_PlannedFailure]) -> ScenarioOutcome:
+    """Pop the first failure of `queue`; if it is harmless, also the next ones with the same node and reaction."""
     first, names = queue.pop(0), list(outcome.scenario.resources)
     while queue and not outcome.troubles and (queue[0].instance.node, queue[0].reaction) == (first.instance.node, first.reaction):  # fmt: skip
         names.append(queue.pop(0).instance.name)

@@ -1,4 +1,4 @@
-"""Which failures of resources are rehearsed, and how the configuration has the cluster react to each.
+"""Chooses the resource failures to simulate, and determines the cluster's configured reaction to each.
 
 Source: "Failure Response" and "Operation Properties" in Pacemaker Explained.
 """
@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.audit.simulate_failure import moves_after_failures
-from ha_report.audit.simulated_cluster import Instance, Stage
+from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.diagnosis.advice import set_default, set_meta, show_resource
 from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.cluster_config.cib_tree import Element
@@ -24,7 +24,7 @@ from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
 
 _NO_RECOVERY = {OnFail.IGNORE: "ignore", OnFail.BLOCK: "block", OnFail.STOP: "stop"}
-_OF_CONTAINERS_MS = 60_000  # the monitor that a bundle gives them
+_CONTAINER_MONITOR_INTERVAL_MS = 60_000  # implied by a bundle
 
 
 class Reaction(NamedTuple):
@@ -39,10 +39,12 @@ class Reaction(NamedTuple):
     fix: tuple[str, ...] = ()
 
 
-def failing_instances(stage: Stage) -> Iterator[tuple[str, Instance]]:
-    """Yield each primitive that runs, with its service; of a clone the instance on which most depends."""
-    singles = [instances[0].host for instances in stage.running.values() if instances and instances[0].resource.unique]
-    for service, decided in stage.running.items():
+def failing_instances(baseline: Baseline) -> Iterator[tuple[str, Instance]]:
+    """Yield each running primitive with its service; of a clone, the promoted instance or that on the busiest node."""
+    hosts_of_uncloned = [
+        instances[0].host for instances in baseline.running.values() if instances and instances[0].resource.unique
+    ]
+    for service, decided in baseline.running.items():
         instances = [instance for instance in decided if instance.node in instance.resource.active_on]
         if instances and instances[0].resource.is_bundled:
             promoted = [instance.host for instance in instances if instance.promoted]
@@ -52,9 +54,11 @@ def failing_instances(stage: Stage) -> Iterator[tuple[str, Instance]]:
         by_name: dict[str, list[Instance]] = {}
         for instance in instances:
             by_name.setdefault(instance.name, []).append(instance)
-        for alike in by_name.values():
+        for same_primitive in by_name.values():
             chosen = (
-                alike[0] if len(alike) == 1 else max(alike, key=lambda row: (row.promoted, singles.count(row.host)))
+                same_primitive[0]
+                if len(same_primitive) == 1
+                else max(same_primitive, key=lambda row: (row.promoted, hosts_of_uncloned.count(row.host)))
             )
             if not chosen.resource.is_connection and not chosen.resource.is_fence_device:
                 yield service, chosen
@@ -63,7 +67,7 @@ def failing_instances(stage: Stage) -> Iterator[tuple[str, Instance]]:
 def monitor_interval_ms(instance: Instance) -> int:
     """Return the interval of the monitor that watches an instance; 0 if none does."""
     if instance.resource.is_container:
-        return _OF_CONTAINERS_MS
+        return _CONTAINER_MONITOR_INTERVAL_MS
     monitor = _monitor(instance)
     return milliseconds(monitor.attrib.get("interval")) if monitor is not None else 0
 
@@ -78,48 +82,50 @@ def _monitor(instance: Instance) -> Element | None:
     return None
 
 
-def reaction_to(incident: Incident, moment: ClusterModel, instance: Instance) -> Reaction:
+def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
     """Return how the cluster reacts when an instance fails and does not start on its node again."""
     resource, name, interval_ms = instance.resource, instance.name, monitor_interval_ms(instance)
     if not resource.managed:
-        reasons = (*setting_reasons(moment, resource), *node_reasons(moment, instance.node))
+        reasons = (*setting_reasons(cluster, resource), *node_reasons(cluster, instance.node))
         for reason in reasons:
-            return _stays(
+            return _not_recovered(
                 reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
             )
     if not interval_ms:
         return Reaction(ending=ServiceOutcome.NOT_NOTICED)  # a check reports that
-    on_fail = on_fail_of(moment, resource, "monitor", interval_ms)
+    on_fail = on_fail_of(cluster, resource, "monitor", interval_ms)
     if on_fail in _NO_RECOVERY:
         sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
         fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(incident, name)
-        return _stays("on-fail", sentence, (_monitor(instance) or resource.element).line, fix)
-    if on_fail <= OnFail.RESTART and not moves_after_failures(moment, resource):
+        return _not_recovered("on-fail", sentence, (_monitor(instance) or resource.element).line, fix)
+    if on_fail <= OnFail.RESTART and not moves_after_failures(cluster, resource):
         could_move = resource.outermost.kind < ResourceKind.CLONE or instance.promoted
         return (
-            _without_threshold(incident, moment, instance)
+            _without_threshold(incident, cluster, instance)
             if could_move
             else Reaction(ending=ServiceOutcome.NOT_RECOVERED)
         )
     return Reaction(on_fail, resource.critical)
 
 
-def _without_threshold(incident: Incident, moment: ClusterModel, instance: Instance) -> Reaction:
-    own, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
-    if own is None:
+def _without_threshold(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
+    threshold, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
+    if threshold is None:
         sentence = Phrase(
             "With start-failure-is-fatal=false and no migration-threshold, it is started on the same node again and again."
         )
-        line = line_of(option(moment.options, "start-failure-is-fatal"))
-        return _stays("no-threshold", sentence, line, (advice, *set_default(incident, "migration-threshold", "3")))
+        line = line_of(option(cluster.options, "start-failure-is-fatal"))
+        return _not_recovered(
+            "no-threshold", sentence, line, (advice, *set_default(incident, "migration-threshold", "3"))
+        )
     sentence = Phrase(
         "With migration-threshold={value}, {resource} is started on the same node again and again.",
-        value=str(own),
+        value=str(threshold),
         resource=instance.name,
     )
     fix = advice, *set_meta(incident, instance.name, "migration-threshold", "3")
-    return _stays("no-threshold", sentence, line_of(own), fix)
+    return _not_recovered("no-threshold", sentence, line_of(threshold), fix)
 
 
-def _stays(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
+def _not_recovered(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
     return Reaction(ending=ServiceOutcome.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)

@@ -1,4 +1,4 @@
-"""Plays one failure through: the scheduler decides, starts that cannot work fail, and it decides again."""
+"""Simulates one failure: runs the scheduler, fails the starts that cannot work, and repeats until nothing changes."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.audit.coverage import untested_takeovers
 from ha_report.audit.failover_obstacle import FailoverObstacle
-from ha_report.audit.simulated_cluster import Instance, Stage, instances_of
+from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.diagnosis.investigation.faults.can_start import start_proof
 from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
 from ha_report.incident.cluster_config.cib_tree import Element
@@ -21,44 +21,48 @@ from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind
-from ha_report.placement.reasons.reason import Situation
+from ha_report.placement.reasons.reason import SchedulerResult
 
 _MOST_ROUNDS = 8
 
 
-class Played(NamedTuple):
-    """How a failure ends."""
+class SimulationResult(NamedTuple):
+    """The state of the cluster after a simulated failure."""
 
-    after: Situation
+    after: SchedulerResult
     running: dict[str, list[Instance]]  # by service, of those that ran before
     failed: dict[str, list[FailoverObstacle]]  # by service: starts that are tried and fail
-    barred: list[FailoverObstacle]  # these, and the starts that would fail on other nodes
-    beside: dict[str, list[FailoverObstacle]]  # by service: what else is wrong on a node where its start fails
+    start_obstacles: list[FailoverObstacle]  # those of `failed`, and of the starts that would fail on other nodes
+    other_obstacles: dict[str, list[FailoverObstacle]]  # by service: what else is wrong on a node where its start fails
 
 
-def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Element], Situation]) -> Played:
-    """Return how the failure in a changed CIB ends."""
+def simulate(
+    baseline: Baseline, incident: Incident, root: Element, decide: Callable[[Element], SchedulerResult]
+) -> SimulationResult:
+    """Simulate the cluster's response to the failure that was injected into the CIB `root`."""
     failed: dict[str, list[FailoverObstacle]] = {}
-    barred: list[FailoverObstacle] = []
-    beside: dict[str, list[FailoverObstacle]] = {}
+    start_obstacles: list[FailoverObstacle] = []
+    other_obstacles: dict[str, list[FailoverObstacle]] = {}
     for _ in range(_MOST_ROUNDS):
         after = decide(root)
-        running = {top.id: instances_of(after, top) for top in after.moment.resources if stage.running.get(top.id)}
-        known = len(barred)
+        running = {top.id: instances_of(after, top) for top in after.moment.resources if baseline.running.get(top.id)}
+        known = len(start_obstacles)
         for service, instances in running.items():
-            for instance in _new(stage.running[service], instances):
-                obstacle = _certain(obstacles(incident, instance, instance.node))
-                if obstacle is not None and obstacle not in barred:
+            for instance in _newly_started(baseline.running[service], instances):
+                obstacle = _first_certain(obstacles(incident, instance, instance.node))
+                if obstacle is not None and obstacle not in start_obstacles:
                     failed.setdefault(service, []).append(obstacle)
-                    beside.setdefault(service, []).extend(_others(incident, instances, instance.node, obstacle))
-                    root = _with_failed_starts(root, after.moment, incident, instance, barred)
+                    other_obstacles.setdefault(service, []).extend(
+                        _other_obstacles(incident, instances, instance.node, obstacle)
+                    )
+                    root = _with_failed_starts(root, after.moment, incident, instance, start_obstacles)
                     break
-        if len(barred) == known:
+        if len(start_obstacles) == known:
             break
-    return Played(after, running, failed, barred, beside)
+    return SimulationResult(after, running, failed, start_obstacles, other_obstacles)
 
 
-def _others(
+def _other_obstacles(
     incident: Incident, instances: list[Instance], node: Node, fatal: FailoverObstacle
 ) -> Iterator[FailoverObstacle]:
     """Yield the other obstacles of a service on a node."""
@@ -68,50 +72,50 @@ def _others(
     return (cause for cause in found if cause != fatal)
 
 
-def _certain(found: tuple[FailoverObstacle, ...] | None) -> FailoverObstacle | None:
+def _first_certain(found: tuple[FailoverObstacle, ...] | None) -> FailoverObstacle | None:
     return next((obstacle for obstacle in found or () if obstacle.is_certain), None)
 
 
-def _new(before: list[Instance], after: list[Instance]) -> list[Instance]:
+def _newly_started(before: list[Instance], after: list[Instance]) -> list[Instance]:
     """Return the instances that start on a node where none of their resource ran."""
     known = {(instance.name, instance.node.name) for instance in before}
     return [instance for instance in after if (instance.name, instance.node.name) not in known]
 
 
 def _with_failed_starts(
-    root: Element, moment: ClusterModel, incident: Incident, tried: Instance, barred: list[FailoverObstacle]
+    root: Element, cluster: ClusterModel, incident: Incident, tried: Instance, start_obstacles: list[FailoverObstacle]
 ) -> Element:
-    """Return the CIB after a start has failed, and add its obstacle to `barred`.
+    """Return the CIB with a failed start injected, and append its obstacle to `start_obstacles`.
 
     To save a round for each, the other nodes where it would fail in the same way get their failure at once.
     """
     resource = tried.resource
-    stays = not moves_after_failures(moment, resource) or on_fail_of(moment, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
-    for node in moment.nodes:
-        obstacle = _certain(obstacles(incident, tried, node)) if node.is_available else None
-        if obstacle is None or obstacle in barred or obstacle.rc is None:
+    stays = not moves_after_failures(cluster, resource) or on_fail_of(cluster, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
+    for node in cluster.nodes:
+        obstacle = _first_certain(obstacles(incident, tried, node)) if node.is_available else None
+        if obstacle is None or obstacle in start_obstacles or obstacle.rc is None:
             continue
-        is_blocked = obstacle.kind == "no-agent" and on_fail_of(moment, resource, "stop", 0) == OnFail.BLOCK
+        is_blocked = obstacle.kind == "no-agent" and on_fail_of(cluster, resource, "stop", 0) == OnFail.BLOCK
         rc = OcfRc.NOT_CONFIGURED if stays or is_blocked else obstacle.rc  # each keeps it from all nodes
         if node is tried.node or (rc != OcfRc.NOT_CONFIGURED and node not in resource.top.nodes(current=True)):
             root = what_if.with_failure(root, what_if.SimulatedFailure(resource, node, "start", int(rc)))
-            barred.append(obstacle)
+            start_obstacles.append(obstacle)
     return root
 
 
-def moves_after_failures(moment: ClusterModel, resource: Resource) -> bool:
+def moves_after_failures(cluster: ClusterModel, resource: Resource) -> bool:
     """Return whether the cluster ever gives up a node on which a resource does not start."""
     threshold = resource.migration_threshold
-    return threshold > 0 and (threshold < INFINITY or is_on(moment.options, "start-failure-is-fatal"))
+    return threshold > 0 and (threshold < INFINITY or is_on(cluster.options, "start-failure-is-fatal"))
 
 
-def fate_of(stage: Stage, incident: Incident, played: Played, service: str) -> Fate | None:
-    """Return what becomes of a service; None if it stays as it is."""
-    before, after = stage.running[service], played.running[service]
+def fate_of(baseline: Baseline, incident: Incident, result: SimulationResult, service: str) -> Fate | None:
+    """Return the outcome for a service; None if it is unaffected."""
+    before, after = baseline.running[service], result.running[service]
     if _places(before) == _places(after):
         return None
-    new = _new(before, after)
-    start = Start.FAILS if service in played.failed else _start(incident, new)
+    new = _newly_started(before, after)
+    start = Start.FAILS if service in result.failed else _start(incident, new)
     stopped = stopped_members(before, after)
     if not after:
         return Fate(service, ServiceOutcome.DOWN, start=start)
@@ -124,7 +128,7 @@ def fate_of(stage: Stage, incident: Incident, played: Played, service: str) -> F
         return Fate(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start)
     if before[0].resource.outermost.kind >= ResourceKind.CLONE and set(_hosts(before)) & set(_hosts(after)):
         return Fate(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
-    return Fate(service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(played.after, after[0]))
+    return Fate(service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.after, after[0]))
 
 
 def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
@@ -148,16 +152,20 @@ def _start(incident: Incident, new: list[Instance]) -> Start | None:
     found = [obstacles(incident, instance, instance.node) for instance in new]
     if any(found):
         return Start.MAY_FAIL
-    return Start.NOT_KNOWN if None in found else Start.NO_OBSTACLE if found else None
+    if None in found:
+        return Start.NOT_KNOWN
+    return Start.NO_OBSTACLE if found else None
 
 
-def doubts_of(stage: Stage, incident: Incident, played: Played, service: str) -> Iterator[FailoverObstacle]:
+def possible_obstacles(
+    baseline: Baseline, incident: Incident, result: SimulationResult, service: str
+) -> Iterator[FailoverObstacle]:
     """Yield what may keep a service from starting where it ends up."""
-    for instance in _new(stage.running[service], played.running[service]):
+    for instance in _newly_started(baseline.running[service], result.running[service]):
         yield from obstacles(incident, instance, instance.node) or ()
 
 
-def is_tie(after: Situation, instance: Instance) -> bool:
+def is_tie(after: SchedulerResult, instance: Instance) -> bool:
     """Return whether only the load or the names of the nodes decided where a resource goes."""
     best = after.score(instance.resource, instance.node)
     others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)
@@ -165,7 +173,7 @@ def is_tie(after: Situation, instance: Instance) -> bool:
 
 
 def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
-    """Return what keeps a primitive from starting on a node, or may; None if the files have no facts for it."""
+    """Return the certain and possible obstacles to starting a primitive on a node; None if the files cannot show them."""
     if instance.resource.is_bundled:
         return None
     name, is_address = instance.name, instance.resource.element.attrib.get("type") in ("IPaddr2", "IPaddr")

@@ -1,4 +1,4 @@
-"""The cluster on which failures are rehearsed: its CIB, what runs where, and the scheduler's answer to a change."""
+"""The cluster's state before any simulated failure: its CIB, and what runs where."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from ha_report.placement.cib.elements import IndexedCib, child, children
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind, Role
-from ha_report.placement.reasons.reason import Situation, shown_name
-from ha_report.placement.schedule import evaluate, read_moment, situation_of
+from ha_report.placement.reasons.reason import SchedulerResult, configured_id
+from ha_report.placement.schedule import evaluate, read_cluster, scheduler_result
 
 
 class Instance(NamedTuple):
-    """A primitive on a node, once the cluster has done what it can."""
+    """A primitive on the node where it runs after the scheduler's transition."""
 
     resource: Resource
     node: Node
@@ -27,7 +27,7 @@ class Instance(NamedTuple):
     @property
     def name(self) -> str:
         """The id of the primitive as it is configured."""
-        return shown_name(self.resource)
+        return configured_id(self.resource)
 
     @property
     def host(self) -> Node:
@@ -37,56 +37,56 @@ class Instance(NamedTuple):
         return (launcher.assigned_to if launcher is not None else None) or self.node
 
 
-def instances_of(situation: Situation, top: Resource) -> list[Instance]:
-    """Return what of a resource will run.  What is left on a lost node does not."""
+def instances_of(placement: SchedulerResult, top: Resource) -> list[Instance]:
+    """Return the primitives of `top` that will run, excluding those on lost nodes."""
     return [
         instance
         for part in top.walk()
         if part.kind == ResourceKind.PRIMITIVE
-        for instance in _instances(situation, part)
+        for instance in _instances(placement, part)
     ]
 
 
-def _instances(situation: Situation, resource: Resource) -> Iterator[Instance]:
-    if not situation.blocks.is_up(resource):
+def _instances(placement: SchedulerResult, resource: Resource) -> Iterator[Instance]:
+    if not placement.blocks.is_up(resource):
         return
     if not resource.managed:
         alive = (node for node in resource.active_on if node.online and not node.unclean and not resource.failed)
         yield from (Instance(resource, node, resource.role == Role.PROMOTED) for node in alive)
     elif resource.assigned_to is not None:
-        yield Instance(resource, resource.assigned_to, situation.blocks.is_promoted(resource))
+        yield Instance(resource, resource.assigned_to, placement.blocks.is_promoted(resource))
 
 
 def is_service(top: Resource) -> bool:
     """Return whether users need a resource: fence devices and connections to remote nodes serve only the cluster."""
     primitives = [part for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
-    is_own = top.removed or is_true(top.meta.get("internal_rsc"))
-    return not is_own and not all(part.is_fence_device or part.is_connection for part in primitives)
+    is_internal = top.removed or is_true(top.meta.get("internal_rsc"))
+    return not is_internal and not all(part.is_fence_device or part.is_connection for part in primitives)
 
 
 @dataclass(frozen=True)
-class Stage:
+class Baseline:
     """A cluster before any failure."""
 
     root: Element
     document: IndexedCib
-    before: Situation
+    before: SchedulerResult
     running: dict[str, list[Instance]]  # by service; empty for one that is stopped
     is_assumed: bool  # the CIB has no status, so all nodes are taken as online
 
     @classmethod
-    def of(cls, root: Element, now: datetime | None) -> Stage:
+    def of(cls, root: Element, now: datetime | None) -> Baseline:
         """Return the cluster that a CIB describes."""
         is_assumed = not any(children(child(root, "status"), "node_state"))
-        before = situation_of(*evaluate(_started(root, now) if is_assumed else root, now))
+        before = scheduler_result(*evaluate(_started(root, now) if is_assumed else root, now))
         return cls.at(before, is_assumed=is_assumed)
 
     @classmethod
-    def at(cls, before: Situation, *, is_assumed: bool = False) -> Stage:
+    def at(cls, before: SchedulerResult, *, is_assumed: bool = False) -> Baseline:
         """Return the cluster at a moment that is evaluated already."""
-        moment, root = before.moment, before.moment.document.root
-        running = {top.id: instances_of(before, top) for top in moment.resources if is_service(top)}
-        return cls(what_if.without_idle_probes(root, moment), moment.document, before, running, is_assumed)
+        cluster, root = before.moment, before.moment.document.root
+        running = {top.id: instances_of(before, top) for top in cluster.resources if is_service(top)}
+        return cls(what_if.without_idle_probes(root, cluster), cluster.document, before, running, is_assumed)
 
     @property
     def moment(self) -> ClusterModel:
@@ -106,7 +106,7 @@ class Stage:
 
     def read(self, root: Element) -> ClusterModel:
         """Read a changed copy of the CIB."""
-        return read_moment(self.document.with_root(root), self.moment.now)
+        return read_cluster(self.document.with_root(root), self.moment.now)
 
 
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:
@@ -118,8 +118,8 @@ def _is_settled(top: Resource, instances: list[Instance]) -> bool:
 
 
 def _started(root: Element, now: datetime | None) -> Element:
-    """Return a CIB without a status as it is some time after all nodes were started."""
+    """Add a status to a CIB that has none, as if all nodes had joined and started their resources."""
     online = what_if.all_online(root, evaluate(root, now)[0])
-    situation = situation_of(*evaluate(online, now))
-    started = (instance.resource for top in situation.moment.resources for instance in instances_of(situation, top))
+    placement = scheduler_result(*evaluate(online, now))
+    started = (instance.resource for top in placement.moment.resources for instance in instances_of(placement, top))
     return what_if.with_started(online, started)

@@ -1,4 +1,4 @@
-"""The measured times that came nearest to their limits, for the plot of an audit."""
+"""Selects the operation durations and node pauses that came closest to their timeouts, for the audit's plot."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
 _MOST_ROWS = 8  # of each table
-_FARTHEST = 1.25  # of the limit: the end of the plot
+_PLOT_END = 1.25  # as a multiple of the limit
 
 
 def margins_of(incident: Incident) -> tuple[Margin, ...]:
@@ -35,5 +35,5 @@ def _nearest(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
             longest_s=float(worst["seconds"]),
             limit_s=float(worst["limit_s"]),
             is_near=bool(worst["share"] >= NEAR),
-            shares=tuple(map(float, rows["share"].clip(upper=_FARTHEST).round(2).unique())),
+            shares=tuple(map(float, rows["share"].clip(upper=_PLOT_END).round(2).unique())),
         )

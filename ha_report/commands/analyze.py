@@ -29,7 +29,7 @@ from reports.text.formatting import count_text
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
 
-ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
+ARCHIVE_SUFFIXES = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -68,7 +68,7 @@ def analyze(
     ha-report analyze hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report analyze node01/ha-log node02/ha-log crm_mon.txt -o incident
     ha-report analyze --anonymize incident.tar.xz -o public
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     if anonymize and not redact:
         raise click.UsageError("--anonymize also masks secrets: leave out --no-redact.")
     window = options.window_of(begin, end, zone)
@@ -111,15 +111,15 @@ def write_report(
         failures, nodes = len(incident.failed_operations), len(incident.nodes)
         click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
     if pseudonyms:
-        problems += _write_map(pseudonyms, _map_of(dest), quiet=quiet)
+        problems += _write_map(pseudonyms, _pseudonym_map_path(dest), quiet=quiet)
     exit_with_problems(problems)
 
 
 def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
-    """Return new pseudonyms, if their map may be written."""
+    """Return an empty set of pseudonyms; raise DestinationInTheWay if their map file may not be written."""
     from collectors.redaction.pseudonyms import Pseudonyms  # noqa: PLC0415 - other reports need not compile its expressions
 
-    path = _map_of(dest)
+    path = _pseudonym_map_path(dest)
     refuse_links(path)
     if path.exists() and not (force and path.is_file()):
         raise DestinationInTheWay(
@@ -128,14 +128,14 @@ def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
     return Pseudonyms()
 
 
-def _map_of(dest: Path) -> Path:
-    """Return where the map of pseudonyms goes: beside the report, never into it."""
+def _pseudonym_map_path(dest: Path) -> Path:
+    """Return the path of the pseudonym map, which is outside the report so that it is not shared with it."""
     named = dest if dest.name not in ("", "..") else dest.resolve()
     return named.parent / f"{named.name}.map.json"
 
 
 def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
-    """Write the map; return the problem if that fails, as the report is whole without it."""
+    """Write the pseudonym map; a failure is returned as a problem, since the report is complete without it."""
     try:
         write_whole(path, pseudonyms.as_json())
     except OSError as error:
@@ -146,8 +146,8 @@ def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
 
 
 def default_name(source: str) -> str:
-    """Return the name of a source, without an archive's endings, with -report."""
+    """Return the default report folder: the source's name without archive suffixes, plus "-report"."""
     name = name_of(source)
-    for ending in ARCHIVE_ENDINGS:
-        name = name.removesuffix(ending)
+    for suffix in ARCHIVE_SUFFIXES:
+        name = name.removesuffix(suffix)
     return f"{name or 'incident'}-report"

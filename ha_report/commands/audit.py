@@ -10,7 +10,7 @@ import click
 from collectors.archives.limits import UnpackLimits
 from ha_report.audit.accepted_deviations import read_deviations
 from ha_report.audit.audit import audit_of, names_of_checks
-from ha_report.audit.fence_trial_plan import questions_of
+from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -27,7 +27,7 @@ from reports.audit import json_and_monitoring, sentences, terminal
 from reports.text.language import language_of
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
-_GATHERING = ("--service-config", "readable", "--item-timeout", "100")
+_COLLECT_ARGUMENTS = ("--service-config", "readable", "--item-timeout", "100")
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
 
 
@@ -85,20 +85,20 @@ def audit(
     ha-report audit cluster.tar.xz -o audit.html
     cibadmin --query | ha-report audit -
     ha-report audit --check --accept /etc/ha-report/accepted.toml
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     access = [*(["--user", user] if user else []), *(["--ssh-config", ssh_config] if ssh_config else []), *["--sudo"] * sudo]  # fmt: skip
     if sources and access:
         raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
     options.refuse_check(form, check=check)
     if sources and try_fencing:
         raise click.UsageError("--try-fencing needs the running cluster: run it on a node, and give no SOURCE.")
-    page = _free_page(dest, force=force) if dest else None
+    page = _writable_page_path(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
         _given_or_gathered(sources, access) as (paths, missing),
         read_incident(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, unread),
     ):
-        trials = _tried(incident, user, ssh_config, sudo=sudo) if try_fencing else []
+        trials = _query_fence_devices(incident, user, ssh_config, sudo=sudo) if try_fencing else []
         result = Mask(incident, secrets=redact)(audit_of(incident, deviations, trials))
     if page:
         _write(page, result, language)
@@ -121,7 +121,7 @@ def audit(
 
 @contextmanager
 def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tuple[Sequence[str], list[str]]]:
-    """Give the sources, or else a bundle of this cluster that lasts as long as the context, and what is missing in it."""
+    """Yield `sources`, or else a temporary bundle of this cluster, together with what could not be collected."""
     if sources:
         yield sources, []
         return
@@ -129,7 +129,7 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
 
     with temporary_folder() as folder:
         try:
-            manifest = gather_quickly(folder / "cluster", [*_GATHERING, *access])
+            manifest = gather_quickly(folder / "cluster", [*_COLLECT_ARGUMENTS, *access])
         except NotANode as error:
             raise NotANode(
                 "This machine is not a node of a cluster.\n"
@@ -138,8 +138,8 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
         yield [str(folder / "cluster")], [*manifest.missing()]
 
 
-def _tried(incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool) -> list[Trial]:
-    """Ask the fence devices, one question at a time: many devices allow only one login."""
+def _query_fence_devices(incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool) -> list[Trial]:
+    """Query the fence devices one at a time, since many allow only one login."""
     from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
     from collectors.collect import this_node  # noqa: PLC0415
     from collectors.node.ssh import Access  # noqa: PLC0415
@@ -150,20 +150,20 @@ def _tried(incident: Incident, user: str | None, ssh_config: str | None, *, sudo
         fence_trial.OFF: FenceTrialResult.OFF,
         None: FenceTrialResult.NOT_ASKED,
     }
-    for device, agent, target, node, plug, parameters, timeout_s in questions_of(incident):
-        place = None if node == this_node() else node
-        status, said = fence_trial.ask(
-            access, place, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s
+    for device, agent, target, node, plug, parameters, timeout_s in power_queries(incident):
+        remote_node = None if node == this_node() else node
+        status, output = fence_trial.ask(
+            access, remote_node, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s
         )
         answer = answers.get(status, FenceTrialResult.FAILED)
-        detail = said if isinstance(said, Phrase) else shortened(said)
+        detail = output if isinstance(output, Phrase) else shortened(output)
         trials.append(
             Trial(device, target, node, answer, "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail)
         )
     return trials
 
 
-def _free_page(dest: Path, *, force: bool) -> Path:
+def _writable_page_path(dest: Path, *, force: bool) -> Path:
     page = dest / "audit.html" if dest.is_dir() else dest
     refuse_links(dest, page)
     if page.exists() and not force:

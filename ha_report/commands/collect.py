@@ -24,16 +24,16 @@ from ha_report.commands import collect_options
 from ha_report.commands.collect_derived_files import write_configuration, write_differences
 from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import Options
-from ha_report.commands.collect_progress import Board
+from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.interrupts import on_interrupt
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.redact import map_of
+from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import temporary_folder, write_private
 
-UNMASKED = "ha-report: secrets are not masked: check the bundle before you share it."
+UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -50,7 +50,7 @@ def collect(**options: Any) -> None:
     ha-report collect -f 2pm                         from a node of the cluster
     ha-report collect -f "2007/9/5 12:30" -t 14:00 -n "node01 node02" incident
     ha-report collect --retry incident               when node02 is up again
-    """  # noqa: D301 - click takes the character itself for a paragraph that is to be left as it is
+    """  # noqa: D301 - click needs a literal backspace
     _collect(Options(**options))
 
 
@@ -64,7 +64,7 @@ def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
 
 
 def _collect(options: Options) -> None:
-    """Ask, gather, report, pack, say."""
+    """Run a collection: choose the nodes, gather and report, then list what is missing."""
     with _access(options) as access:
         job = retry_job(options) if options.retry else fresh_job(options, access)
         if options.dry_run:
@@ -81,7 +81,7 @@ def _collect(options: Options) -> None:
 
 
 def _print_next_step(options: Options, dest: Path, manifest: Manifest) -> None:
-    """Print the command that brings what is missing, if one does."""
+    """Print the command that would collect what is missing, if there is one."""
     if any(node.refused() for node in manifest.nodes):
         click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
     elif any(node.state != bundle_format.COMPLETE for node in manifest.nodes):
@@ -106,7 +106,7 @@ def _retry_command(options: Options, dest: Path) -> str:
 
 @contextmanager
 def _access(options: Options) -> Iterator[Access]:
-    """Give the way to the nodes; the script that tells ssh a password is there for as long only."""
+    """Yield the ssh settings; with --ask-password, the askpass script exists only within the context."""
     access = Access(
         options.ssh_command, options.ssh_config, options.user, options.ssh_options, options.ssh_timeout, options.sudo
     )  # fmt: skip
@@ -132,19 +132,21 @@ def _print_plan(job: CollectJob) -> None:
 
 
 def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
-    """Gather into a private folder, report on it there, and bring it to its place."""
+    """Gather into a private staging folder, write the report there, and move the bundle to its destination."""
     redactor = Redactor(job.manifest.asked["secrets"]) if job.manifest.asked["sanitize"] else None
     if redactor is None:
-        click.echo(UNMASKED, err=True)
-    board = Board(list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose)
+        click.echo(UNMASKED_WARNING, err=True)
+    display = ProgressDisplay(
+        list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
+    )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
-    gathering = Gathering(job.window, access, redactor, board.tell, job.here, limits)
+    gathering = Gathering(job.window, access, redactor, display.update, job.here, limits)
     with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
         folder = scratch / "bundle"
         folder.mkdir(mode=0o700)
-        _fill(job, gathering, scratch, folder)
-        board.end()
+        _fill_bundle(job, gathering, scratch, folder)
+        display.end()
         if gathering.stopped:
             click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:
@@ -154,14 +156,14 @@ def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
 
 
 def _load_finish() -> Callable[[Options, Path, Path, Manifest], None]:
-    """Return what makes the report.  Its modules are two thirds of the start, so they load while the nodes work."""
+    """Import `finish`.  Its modules take two thirds of the start-up time, so they are loaded while the nodes work."""
     from ha_report.commands.collect_result import finish  # noqa: PLC0415 - see above
 
     return finish
 
 
 def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job: CollectJob) -> Path:
-    """Return a folder beside `folder` with the same bundle, of which nobody can tell whose it is."""
+    """Write an anonymized copy of the bundle in `folder` to `scratch`, and return its path."""
     pseudonyms = Pseudonyms()
     for node in job.manifest.nodes:
         pseudonyms.learn_host(node.name.encode())
@@ -169,35 +171,35 @@ def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job
     clean = scratch / "clean"
     try:
         Cleaning(redactor or Redactor(), pseudonyms, scratch / "nested").clean(folder, clean)
-        write_private(map_of(job.dest), pseudonyms.as_json())
+        write_private(pseudonym_map_path(job.dest), pseudonyms.as_json())
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
     return clean
 
 
-def _fill(job: CollectJob, gathering: Gathering, scratch: Path, folder: Path) -> None:
-    """Gather the nodes, with what a bundle that is completed has of them, and say in the manifest how it went."""
-    came = scratch / "came"
-    completing = bool(job.manifest.nodes)
+def _fill_bundle(job: CollectJob, gathering: Gathering, scratch: Path, folder: Path) -> None:
+    """Gather from the nodes into `folder`, merge the existing bundle on a retry, and write the manifest."""
+    received = scratch / "came"
+    is_retry = bool(job.manifest.nodes)
     try:
-        records = gathering.run(job.wanted, came, meanwhile=_load_finish)
+        records = gathering.run(job.wanted, received, meanwhile=_load_finish)
         if all(record.state == bundle_format.UNREACHABLE for record in records):
-            _nothing_came(records, completing)
+            _raise_nothing_received(records, is_retry)
         if job.is_open and gathering.status_came:
             job.manifest.end = gathering.status_came.astimezone(job.manifest.end.tzinfo)
-        if completing:
+        if is_retry:
             destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT, bundle_format.MANIFEST))
-        job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, came, folder)
+        job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, received, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)
         job.manifest.save(folder)
-        if not completing:
+        if not is_retry:
             write_private(folder / bundle_format.DESCRIPTION, description(job.manifest))
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
 
 
-def _nothing_came(records: list[Any], completing: bool) -> None:
+def _raise_nothing_received(records: list[Any], is_retry: bool) -> None:
     reasons = "\n".join(f"{record.name}: {record.problem}" for record in records)
-    what = "No node sent any of the missing files" if completing else "No node sent anything, so no bundle was written"
+    what = "No node sent any of the missing files" if is_retry else "No node sent anything, so no bundle was written"
     raise UserError(f"{what}.\n{reasons}")

@@ -1,4 +1,4 @@
-"""What `collect` is to do: the nodes, the window and the destination that the options mean."""
+"""Turns the options of `collect` into a job: the nodes, the time window and the destination."""
 
 import time
 from collections.abc import Collection, Mapping
@@ -16,8 +16,8 @@ from collectors.node.program import CollectionScope
 from collectors.node.ssh import Access
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
-from ha_report.commands.collect_progress import Board
-from ha_report.commands.redact import map_of
+from ha_report.commands.collect_progress import ProgressDisplay
+from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import DestinationInTheWay, NotANode, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
@@ -27,7 +27,7 @@ from ha_report.times import local_zone, parse_time
 
 @dataclass
 class CollectJob:
-    """What is to be done: which items of which nodes, within which window, into which folder."""
+    """A planned collection: the items of each node, the time window and the destination."""
 
     options: Options
     dest: Path
@@ -40,7 +40,7 @@ class CollectJob:
 
     @property
     def window(self) -> CollectionScope:
-        """The window, as the program on a node wants it."""
+        """The time window and limits, in the form that the collector script on a node needs."""
         return CollectionScope(
             begin_s=int(self.manifest.begin.timestamp()),
             end_s=int(self.manifest.end.timestamp()),
@@ -50,12 +50,12 @@ class CollectJob:
             quick=self.manifest.asked["quick"],
             service_config=self.manifest.asked.get(
                 "service_config", "none"
-            ),  # an older bundle's description names none
+            ),  # missing in the manifests of older bundles
             nodes=tuple(self.wanted),
             wait_s=self.wait_s,
             cap_bytes=self.manifest.asked["log_limit"] << 20,
             item_timeout_s=self.options.item_timeout,
-            login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, and one with patience
+            login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, then one with a longer timeout
             is_open=self.is_open,
         )
 
@@ -69,9 +69,11 @@ def fresh_job(options: Options, access: Access) -> CollectJob:
     dest = options.dest or Path(f"ha-report-{now:%Y%m%d-%H%M%S}")
     destination.check_name(dest)
     if options.anonymize:
-        refuse_links(map_of(dest))
-    if options.anonymize and map_of(dest).exists():
-        raise DestinationInTheWay(f"{map_of(dest)} already exists.\nMove it, or choose another name for the bundle.")
+        refuse_links(pseudonym_map_path(dest))
+    if options.anonymize and pseudonym_map_path(dest).exists():
+        raise DestinationInTheWay(
+            f"{pseudonym_map_path(dest)} already exists.\nMove it, or choose another name for the bundle."
+        )
     destination.check(
         dest, destination.archive_of(dest, options.archive) if options.archive else None, force=options.force
     )
@@ -92,7 +94,7 @@ def fresh_job(options: Options, access: Access) -> CollectJob:
 
 def retry_job(options: Options) -> CollectJob:
     """Return the job that completes a bundle."""
-    assert options.retry  # noqa: S101 - the caller looked
+    assert options.retry  # noqa: S101 - checked by the caller
     dest = options.retry if options.retry.name not in ("", "..") else options.retry.resolve()  # such as `.`
     refuse_links(dest)
     manifest = bundle_format.load(dest)
@@ -137,11 +139,11 @@ def _nodes(options: Options, access: Access) -> tuple[node_discovery.ClusterNode
     if named:
         return node_discovery.ClusterNodes(named, None, here), here if here in named else None
     asked, begin = options.from_node or here, time.monotonic()
-    board = Board([asked], terminal=False, quiet=options.quiet, verbose=0)
+    display = ProgressDisplay([asked], terminal=False, quiet=options.quiet, verbose=0)
     found = node_discovery.discover(
         access,
         options.from_node,
-        lambda what: board.tell(NodeProgress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
+        lambda what: display.update(NodeProgress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
     )
     if not found.is_member:
         raise NotANode(

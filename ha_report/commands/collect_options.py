@@ -1,4 +1,4 @@
-"""The options of `collect`: hb_report's and crm report's letters where the meaning is the same."""
+"""The options of `collect`; short options match those of hb_report and crm report where they mean the same."""
 
 from datetime import tzinfo
 from pathlib import Path
@@ -10,13 +10,13 @@ from collectors.node import collected_items
 from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
 from collectors.node.ssh import PATIENCE
-from ha_report.commands.options import language, quiet, timezone, together
+from ha_report.commands.options import combined, language, quiet, timezone
 
 WAIT_S = 60
 
 
 class Options(NamedTuple):
-    """The options of the command line, by their names."""
+    """The parsed command line of `collect`."""
 
     dest: Path | None
     begin: str
@@ -56,7 +56,7 @@ class Options(NamedTuple):
 
     @property
     def archive(self) -> str | None:
-        """How the archive's name ends, None for no archive."""
+        """The archive's compression suffix, such as "xz"; None if no archive is wanted."""
         return self.ending if self.compress else None
 
 
@@ -82,7 +82,7 @@ def list_items(context: click.Context, _: click.Parameter, wanted: bool) -> None
     context.exit()
 
 
-options = together(
+options = combined(
     click.argument("dest", required=False, type=click.Path(path_type=Path)),
     click.option("-f", "--from", "begin", default="12H", show_default=True, metavar="TIME",
                  help='Start of the window: 14:00, 2pm, "2007/9/5 12:30", 2d, 75H or 10M ago, ISO 8601.'),

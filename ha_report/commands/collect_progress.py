@@ -1,4 +1,4 @@
-"""Shows how far the nodes are: a line a node that is written anew on a terminal, plain lines elsewhere."""
+"""Shows the progress of each node: one line per node that is redrawn on a terminal, plain lines elsewhere."""
 
 import threading
 
@@ -8,11 +8,11 @@ from collectors.collect import NodeProgress
 from ha_report.files.bundle_format import COMPLETE, TRUNCATED, UNREACHABLE
 
 _UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
-WAIT_TOLD_EVERY_S = 15  # where lines are not written anew
+WAIT_MESSAGE_INTERVAL_S = 15  # when lines are not redrawn
 
 
-class Board:
-    """The lines on standard error; told by all nodes' threads."""
+class ProgressDisplay:
+    """The progress lines on standard error; the threads of all nodes update them."""
 
     def __init__(self, nodes: list[str], *, terminal: bool, quiet: bool, verbose: int) -> None:
         self.lines = {node: f"{node}: waiting" for node in nodes}
@@ -20,34 +20,37 @@ class Board:
         self.quiet = quiet
         self.verbose = verbose
         self.drawn = False
-        self.wait_told_s: dict[str, float] = {}  # by node: when it was last said what it waits for
+        self.last_wait_message_s: dict[str, float] = {}  # by node
         self.finished: set[str] = set()
         self.lock = threading.Lock()
 
-    def tell(self, progress: NodeProgress) -> None:
-        """Show what a node has come to."""
+    def update(self, progress: NodeProgress) -> None:
+        """Show the latest progress of a node."""
         with self.lock:
             self.lines[progress.node] = line = _line(progress)
             if self.terminal:
                 self.draw()
-            elif not self.quiet and self.is_news(progress):
+            elif not self.quiet and self.should_print(progress):
                 click.echo(line, err=True)
 
-    def is_news(self, progress: NodeProgress) -> bool:
-        """Return whether a step deserves a line of its own, and note that it got one."""
+    def should_print(self, progress: NodeProgress) -> bool:
+        """Return whether to print a line for this progress, and record it if so."""
         if progress.done:
             is_first = progress.node not in self.finished
             self.finished.add(progress.node)
             return is_first
         if not progress.waits_for:
             return bool(self.verbose) or not progress.item
-        if progress.seconds < self.wait_told_s.get(progress.node, -WAIT_TOLD_EVERY_S) + WAIT_TOLD_EVERY_S:
+        if (
+            progress.seconds
+            < self.last_wait_message_s.get(progress.node, -WAIT_MESSAGE_INTERVAL_S) + WAIT_MESSAGE_INTERVAL_S
+        ):
             return False
-        self.wait_told_s[progress.node] = progress.seconds
+        self.last_wait_message_s[progress.node] = progress.seconds
         return True
 
     def draw(self) -> None:
-        """Write all lines over those that stand there."""
+        """Redraw all lines in place."""
         up = _UP.format(len(self.lines)) if self.drawn else ""
         click.echo(up + "\n".join(f"\r{_CLEAR}{line[:120]}" for line in self.lines.values()), err=True)
         self.drawn = True
@@ -71,4 +74,4 @@ def _line(progress: NodeProgress) -> str:
 
 
 def _size(count: int) -> str:
-    return f"{count / 1e6:.1f} MB" if count >= 100_000 else f"{count / 1e3:.0f} kB"  # noqa: PLR2004 - reads better so
+    return f"{count / 1e6:.1f} MB" if count >= 100_000 else f"{count / 1e3:.0f} kB"  # noqa: PLR2004 - from 0.1 MB

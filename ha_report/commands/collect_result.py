@@ -1,4 +1,4 @@
-"""What `collect` makes of the files that came: the verdict, the report, the bundle at its place, the archive."""
+"""Finishes a collection: prints the verdict, writes the report, moves the bundle into place and archives it."""
 
 from contextlib import ExitStack
 from pathlib import Path
@@ -20,16 +20,16 @@ from reports.terminal.brief_view import state_and_headline
 from reports.write_report import write_files
 
 
-class _NotWhole(UserError):
-    """The bundle is there, and only its report or archive is not."""
+class _PartialResult(UserError):
+    """The bundle was written, but its report or archive was not."""
 
     exit_code = PARTIAL
 
 
 def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> None:
-    """Report on the bundle in `folder`, bring it to its place, and pack it: what came, while the report is made.
+    """Write the report into `folder` and move it to `dest`; the collected files are archived in the meantime.
 
-    The caller holds back Ctrl-C, which ends the report or the archive, and never loses what came.
+    The caller defers Ctrl-C.  Here it cancels only the report or the archive, so the collected files are never lost.
     """
     with ExitStack() as stack:
         archive = destination.archive_of(dest, options.archive) if options.archive else None
@@ -41,12 +41,12 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
                 with on_interrupt(raise_interrupt):
                     _report(options, folder, dest, manifest)
         except BaseException as error:
-            for name in destination.REPORT:  # half a report is none
+            for name in destination.REPORT:  # leave no partial report
                 (folder / name).unlink(missing_ok=True)
             if packing:
                 packing.drop()
             if isinstance(error, KeyboardInterrupt):
-                raise _NotWhole(
+                raise _PartialResult(
                     f"Stopped by Ctrl-C. {dest} has the collected files, but no report. To write one, run: ha-report analyze {dest}"
                 ) from None
             raise
@@ -65,11 +65,11 @@ def _finish_archive(packing: Packing, dest: Path) -> None:
         with on_interrupt(raise_interrupt):
             packing.finish()
     except KeyboardInterrupt:
-        raise _NotWhole(f"Stopped by Ctrl-C. {dest} is complete, but its archive was not written.") from None
+        raise _PartialResult(f"Stopped by Ctrl-C. {dest} is complete, but its archive was not written.") from None
 
 
 def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> None:
-    """Say what is wrong, then write the report on the bundle in `folder` into it."""
+    """Print the verdict, then write the report into the bundle in `folder`."""
     try:
         with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):
             incident.sources = [str(dest)]
@@ -81,17 +81,17 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
         click.echo("ha-report: the collected files contain nothing about a cluster.", err=True)
         return
     except NoScratch as error:
-        raise _NotWhole(f"{dest} has no report. {error.message}") from error
+        raise _PartialResult(f"{dest} has no report. {error.message}") from error
     except OSError as error:
-        # What came is worth more than the report, which `ha-report analyze` can make elsewhere.
-        raise _NotWhole(f"{dest} has no report: it could not be written: {error.strerror or error}.") from error
+        # The collected files matter more than the report, which `ha-report analyze` can make elsewhere.
+        raise _PartialResult(f"{dest} has no report: it could not be written: {error.strerror or error}.") from error
     if not options.quiet:
         failures = len(incident.failed_operations)
         click.echo(f"Wrote {dest / 'index.html'}: {failures} failed operation{'s' * (failures != 1)}.")
 
 
 def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
-    """Print the state and the headline; that no operation failed says little where no cluster runs."""
+    """Print the state and the headline; if the cluster is stopped on a node, omit a mere "nothing failed"."""
     stopped = [
         node.name for node in manifest.nodes if any(item.name == "STOPPED" and item.bytes for item in node.items)
     ]

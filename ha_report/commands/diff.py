@@ -21,7 +21,7 @@ from ha_report.reading import read_incident
 from reports.difference import outputs
 from reports.difference.compare import IncidentDiff, compare
 
-TWIN = "<!-- This page was written under two names. -->\n"
+DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -45,18 +45,18 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     ha-report diff monday.tar.xz tuesday.tar.xz
     ha-report diff monday.tar.xz tuesday.tar.xz --format markdown
     ha-report diff monday.tar.xz tuesday.tar.xz -o changes          writes changes and changes.html
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     names = _names_of_page(dest) if dest else []
     refuse_links(dest, *names)
-    pages = names if force else _free(names)
+    pages = names if force else _unused_paths(names)
     difference, problems = _compared(before, after, zone, redact=redact)
     if pages:
-        text = outputs.render(difference) + (TWIN if len(names) > 1 else "")
+        text = outputs.render(difference) + (DUPLICATE_MARKER if len(names) > 1 else "")
         for page in pages:
             write_page(page, text)
         click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
     else:
-        click.echo(_told(difference, form), nl=False)
+        click.echo(_formatted(difference, form), nl=False)
     for kept in set(names) - set(pages):
         click.echo(f"ha-report: {kept} is still the earlier page; use -Z/--force to replace it.", err=True)
     exit_with_problems(problems)
@@ -77,7 +77,7 @@ def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> 
         return difference, [*first_problems, *second_problems]
 
 
-def _told(difference: IncidentDiff, form: str) -> str:
+def _formatted(difference: IncidentDiff, form: str) -> str:
     if form == "markdown":
         return outputs.markdown(difference)
     if form == "json":
@@ -86,30 +86,30 @@ def _told(difference: IncidentDiff, form: str) -> str:
 
 
 def _names_of_page(dest: Path) -> list[Path]:
-    """Return the files of the page: diff.html in a folder, else DEST, and also with an ending that browsers know."""
+    """Return the paths to write: diff.html in a folder, else `dest`, plus `dest`.html if it has no suffix."""
     if dest.is_dir():
         return [dest / "diff.html"]
     return [dest] if dest.suffix else [dest, dest.with_suffix(".html")]
 
 
-def _free(names: list[Path]) -> list[Path]:
-    """Return the names that no file has; raises DestinationInTheWay.
+def _unused_paths(names: list[Path]) -> list[Path]:
+    """Return those of `names` that do not exist; raise DestinationInTheWay if an unrelated file is in the way.
 
-    A script that knows one of two names, and moves that file away, must not stumble over the other in its next run.
+    A leftover second copy of an earlier page is tolerated, since a script may have moved only the name that it knows.
     """
     free = [name for name in names if not name.exists()]
     for name in names:
-        if name not in free and not (free and _is_twin(name)):
+        if name not in free and not (free and _has_duplicate_marker(name)):
             raise DestinationInTheWay(
                 f"{name} already exists.\nChoose another name with -o, or replace it with -Z/--force."
             )
     return free
 
 
-def _is_twin(page: Path) -> bool:
+def _has_duplicate_marker(page: Path) -> bool:
     with suppress(OSError):
         if page.is_file():
             with page.open("rb") as file:
-                file.seek(-len(TWIN), os.SEEK_END)
-                return file.read() == TWIN.encode()
+                file.seek(-len(DUPLICATE_MARKER), os.SEEK_END)
+                return file.read() == DUPLICATE_MARKER.encode()
     return False

@@ -29,8 +29,8 @@ from ha_report.times import instant
 if TYPE_CHECKING:
     from ha_report.fleet.query import Filters, QueryResult
 
-AT_ONCE = 200  # bundles, after which what came of them is written: so much is held, however many there are
-EACH_PERCENT = 10  # without a terminal, a line of progress each
+BATCH_SIZE = 200  # bundles whose results are kept in memory before they are written
+PROGRESS_STEP_PERCENT = 10  # between progress lines when there is no terminal
 
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
@@ -76,21 +76,28 @@ def index(
     \b
     ha-report fleet index /srv/bundles --into index
     ha-report fleet index 's3://support/2026-*/*.tar.xz' --into index --scheduler tcp://dask:8786
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     from ha_report.fleet.index import opened_for_writing  # noqa: PLC0415 - loads pyarrow
     from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - only this command has workers
 
-    require("pyarrow", "distributed")  # what lacks is said before anything is done
-    with opened_for_writing(folder) as made:
+    require("pyarrow", "distributed")  # fail before any work is done
+    with opened_for_writing(folder) as fleet_index:
         found = {bundle.name: bundle for given in sources for bundle in find_bundles(given)}.values()
-        todo = [bundle for bundle in found if again or not made.is_current(bundle)]
+        todo = [bundle for bundle in found if again or not fleet_index.is_current(bundle)]
         tasks = [
-            Task(bundle.url, bundle.name, bundle.stamp, () if again else made.candidates(bundle), zone, site().files)
+            Task(
+                bundle.url,
+                bundle.name,
+                bundle.stamp,
+                () if again else fleet_index.candidates(bundle),
+                zone,
+                site().files,
+            )
             for bundle in todo
         ]
         failures = known = 0
         with _progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
-            for batch in _batches(results, made.add):
+            for batch in _batches(results, fleet_index.add):
                 failures += sum(bundle.error is not None for bundle in batch)
                 known += sum(bundle.known for bundle in batch)
     if not quiet:
@@ -105,12 +112,12 @@ def index(
 def _batches(
     results: Iterable[AnalysedBundle], write: Callable[[Sequence[AnalysedBundle]], None]
 ) -> Iterator[list[AnalysedBundle]]:
-    """Yield what came, once it is written; an end before its time (Ctrl-C) loses nothing that had come."""
+    """Write the results in batches and yield each batch; on Ctrl-C, the results so far are still written."""
     batch: list[AnalysedBundle] = []
     try:
         for bundle in results:
             batch.append(bundle)
-            if len(batch) == AT_ONCE:
+            if len(batch) == BATCH_SIZE:
                 full, batch = batch, []  # what could not be written is not tried again at the end
                 write(full)
                 yield full
@@ -122,26 +129,26 @@ def _batches(
 def _progress(
     results: Iterable[AnalysedBundle], total: int, quiet: bool
 ) -> AbstractContextManager[Iterable[AnalysedBundle]]:
-    """Give the results, and show how many have come: in a bar on a terminal, a line now and then elsewhere."""
+    """Wrap `results` so that they show progress: a bar on a terminal, occasional lines elsewhere."""
     if quiet or not total:
         return nullcontext(results)
     if sys.stderr.isatty():
         return click.progressbar(results, total, "Analysing", file=sys.stderr, show_pos=True)
-    return nullcontext(_with_lines(results, total))
+    return nullcontext(_with_progress_lines(results, total))
 
 
-def _with_lines(results: Iterable[AnalysedBundle], total: int) -> Iterator[AnalysedBundle]:
+def _with_progress_lines(results: Iterable[AnalysedBundle], total: int) -> Iterator[AnalysedBundle]:
     printed = 0
     for number, bundle in enumerate(results, 1):
         share = number * 100 // total
-        if share >= printed + EACH_PERCENT:
-            printed = share - share % EACH_PERCENT
+        if share >= printed + PROGRESS_STEP_PERCENT:
+            printed = share - share % PROGRESS_STEP_PERCENT
             click.echo(f"{number:,} of {total:,} bundles", err=True)
         yield bundle
 
 
 def _moment(_context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
-    """Return the moment that `text` means; without a zone, that of the reader."""
+    """Parse a time option; without a zone, it is in local time."""
     return None if text is None else instant(options.moment_of(parameter.opts[-1], text, None))
 
 
@@ -189,7 +196,7 @@ def query(
     ha-report fleet query index after-update
     ha-report fleet query index similar hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report fleet query index --sql 'SELECT cluster, count(*) FROM bundles GROUP BY cluster'
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     from ha_report.fleet.answer_formats import format_answer  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
 
@@ -217,7 +224,7 @@ def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | N
 
 
 def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
-    """Return what the question about a bundle needs: its features, from the index or from the bundle itself."""
+    """Return the parameters of the "similar" query: a bundle's hash and features, from the index or by analysing it."""
     from ha_report.fleet.query import bundle_named  # noqa: PLC0415 - loads duckdb
 
     known = bundle_named(connection, bundle)
@@ -233,11 +240,11 @@ def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
 
 
 def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
-    made = analyse(Task(bundle, bundle, None))
-    if made.error:
-        raise UserError(made.error)
-    [row] = made.rows["bundles"]
-    return made.bundle, row.features  # type: ignore[attr-defined]  # a row of `bundles` has them
+    analysed = analyse(Task(bundle, bundle, None))
+    if analysed.error:
+        raise UserError(analysed.error)
+    [row] = analysed.rows["bundles"]
+    return analysed.bundle, row.features  # type: ignore[attr-defined]  # a row of `bundles` has them
 
 
 @fleet.command()
@@ -258,7 +265,7 @@ def report(
 
     \b
     ha-report fleet report index -o fleet
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     from ha_report.fleet.query import Filters  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.report import write_fleet_report  # noqa: PLC0415 - loads duckdb
 

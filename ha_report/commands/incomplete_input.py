@@ -1,4 +1,4 @@
-"""How commands end that could not read everything."""
+"""Reports unreadable input at the end of a command, and sets the exit status."""
 
 import sys
 from collections.abc import Iterable
@@ -9,13 +9,13 @@ from ha_report.errors import PARTIAL
 
 
 def print_problems(problems: Iterable[str]) -> None:
-    """Name what could not be read, a line each, on standard error."""
+    """Print each problem on standard error."""
     for problem in problems:
         click.echo(f"ha-report: {problem}", err=True)
 
 
 def exit_with_problems(problems: list[str], status: int | None = None) -> None:
-    """Name what could not be read, and exit with `status`, or else with that of a partial result; go on without either."""
+    """Print `problems` and exit with `status`, or PARTIAL by default; return if there are no problems and no status."""
     print_problems(problems)
     if problems or status is not None:
         sys.exit(PARTIAL if status is None else status)

@@ -1,4 +1,4 @@
-"""What Ctrl-C does while something must not be lost."""
+"""Defers Ctrl-C during work that must not be interrupted."""
 
 import signal
 import threading
@@ -9,22 +9,22 @@ SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)  # each ends the progra
 
 
 @contextmanager
-def on_interrupt(act: Callable[[], object]) -> Iterator[None]:
-    """Call `act` at Ctrl-C, and go on; without it, KeyboardInterrupt would be raised."""
+def on_interrupt(callback: Callable[[], object]) -> Iterator[None]:
+    """Within the context, call `callback` on Ctrl-C instead of raising KeyboardInterrupt."""
     if threading.current_thread() is not threading.main_thread():
         yield  # only the main thread gets signals
         return
-    before = {number: signal.getsignal(number) for number in SIGNALS}
-    for number, handler in before.items():
+    previous_handlers = {number: signal.getsignal(number) for number in SIGNALS}
+    for number, handler in previous_handlers.items():
         if handler not in (signal.SIG_IGN, None):
-            signal.signal(number, lambda _number, _frame: act())
+            signal.signal(number, lambda _number, _frame: callback())
     try:
         yield
     finally:
-        for number, handler in before.items():
+        for number, handler in previous_handlers.items():
             signal.signal(number, handler)
 
 
 def raise_interrupt() -> None:
-    """Raise KeyboardInterrupt, as Ctrl-C does by default: for `on_interrupt` inside another."""
+    """Raise KeyboardInterrupt; pass this to a nested `on_interrupt` to restore the default behaviour."""
     raise KeyboardInterrupt

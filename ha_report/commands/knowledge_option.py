@@ -1,4 +1,4 @@
-"""The option --knowledge, with which a command also knows the site's own symptoms."""
+"""The option --knowledge, which loads site-specific symptom files."""
 
 import sys
 from collections.abc import Callable
@@ -14,9 +14,9 @@ from ha_report.knowledge.site import site_files, using_files
 
 
 def with_knowledge(command: Callable[..., None]) -> Callable[..., None]:
-    """Return a command that runs with the site's symptoms.
+    """Add --knowledge to a command, and run it with the site's symptoms.
 
-    A broken file is named and left out, and the result is partial: a typing mistake must not cost the report on an outage.
+    A broken file is reported and skipped, with exit status PARTIAL: a typo must not prevent a report during an outage.
     """
 
     @click.option("--knowledge", "folders", multiple=True, metavar="PATH",

@@ -1,4 +1,4 @@
-"""The program `ha-report`: its commands, each in a module of its own."""
+"""The entry point of `ha-report`; each command is loaded from its module on demand."""
 
 import os
 from importlib import import_module
@@ -10,7 +10,7 @@ import click
 from ha_report import __version__
 from ha_report.commands.screen import has_piped_input
 
-# Each command and what it does: so --help lists them in a tenth of the time that it takes to load them all.
+# The summaries are repeated here because importing all commands would make --help ten times slower.
 COMMANDS = {
     "analyze": "Write a report on an incident from bundles, logs and status outputs.",
     "audit": "Say whether the next failover will work.",
@@ -37,7 +37,7 @@ With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 """
 
 
-_OWN_OPTIONS = ("-h", "--help", "-V", "--version")
+_GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
 
 
 def _means_show(arguments: list[str]) -> bool:
@@ -45,7 +45,7 @@ def _means_show(arguments: list[str]) -> bool:
     if not arguments:
         return has_piped_input()
     first = arguments[0]
-    if first in COMMANDS or first in _OWN_OPTIONS or not COMMANDS.keys().isdisjoint(arguments):
+    if first in COMMANDS or first in _GLOBAL_OPTIONS or not COMMANDS.keys().isdisjoint(arguments):
         return False
     if first.startswith("-"):
         return "-" in arguments or any(map(os.path.lexists, arguments)) or has_piped_input()

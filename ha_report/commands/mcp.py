@@ -11,7 +11,7 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from collectors.redaction.pseudonyms import SCHEMA
-from ha_report.assistant.bundle_catalogue import Shelf, choices_in
+from ha_report.assistant.bundle_catalogue import BundleCatalogue, choices_in
 from ha_report.assistant.masked_copies import LineKeepingPseudonyms, LineKeepingRedactor
 from ha_report.assistant.open_bundle import BundleOptions
 from ha_report.commands import options
@@ -22,8 +22,10 @@ from ha_report.files.destination import refuse_links, write_whole
 from ha_report.fleet.optional_packages import MissingExtra, remedy
 
 PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
-_OLDEST_PYTHON = (3, 11)  # of both
-_AT_A_TERMINAL = "ha-report mcp is meant to be started by an assistant, and now waits for its requests. Ctrl-D ends it."
+_OLDEST_PYTHON = (3, 11)  # that both packages support
+_INTERACTIVE_HINT = (
+    "ha-report mcp is meant to be started by an assistant, and now waits for its requests. Ctrl-D ends it."
+)
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -55,7 +57,7 @@ def mcp(
     \b
     ha-report mcp incident.tar.xz
     ha-report mcp --anonymize --map names.json /srv/bundles
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     if map_file and not anonymize:
         raise click.UsageError("--map lists pseudonyms: add --anonymize.")
     _require_packages()
@@ -67,7 +69,7 @@ def mcp(
     if anonymize and len(choices) > 1:
         print_problems([f"{name} is {', '.join(paths)}" for name, paths in choices.items()])
     if sys.stdin and sys.stdin.isatty():
-        click.echo(_AT_A_TERMINAL, err=True)
+        click.echo(_INTERACTIVE_HINT, err=True)
 
     def on_read(problem: str | None) -> None:
         print_problems([problem] if problem else [])
@@ -77,7 +79,7 @@ def mcp(
     from ha_report.commands.mcp_server import serve  # noqa: PLC0415 - needs the extra
 
     with ExitStack() as stack:
-        serve(Shelf(choices, BundleOptions(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
+        serve(BundleCatalogue(choices, BundleOptions(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
 
 
 def _require_packages() -> None:
@@ -89,7 +91,7 @@ def _require_packages() -> None:
 
 
 def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
-    """Raise an error now, and not at the assistant's first call."""
+    """Validate the --secret patterns at start-up, rather than at the assistant's first call."""
     try:
         LineKeepingRedactor(secrets)
     except re.error as error:
@@ -97,7 +99,7 @@ def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
 
 
 def _refuse_other_file(path: Path) -> None:
-    """Raise an error unless a file is new or an earlier map: an assistant starts its servers again and again."""
+    """Raise an error if `path` exists and is not a pseudonym map; a map may be replaced, as servers are often restarted."""
     refuse_links(path)
     with suppress(OSError), path.open("rb") as file:
         if SCHEMA.encode() in file.read(len(SCHEMA) * 2):

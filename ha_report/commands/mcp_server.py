@@ -21,7 +21,7 @@ from mcp.types import ToolAnnotations
 
 from ha_report import __version__
 from ha_report.assistant.answers import LONG_LINE, cut
-from ha_report.assistant.bundle_catalogue import Shelf
+from ha_report.assistant.bundle_catalogue import BundleCatalogue
 from ha_report.assistant.prompts import INSTRUCTIONS, INVESTIGATE
 from ha_report.commands.mcp_tools import Tools
 from reports.text.control_characters import one_line
@@ -29,11 +29,11 @@ from reports.text.control_characters import one_line
 _READS_ONLY = ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True, open_world_hint=False)
 _Job = tuple[Callable[[], str], Future[str]]
 _Jobs = SimpleQueue[_Job | None]  # None: the client has gone
-_WAKE_S = 0.5
+_POLL_INTERVAL_S = 0.5
 
 
 class _Server(MCPServer[None]):  # type: ignore[misc, unused-ignore]  # Python 3.10 has no SDK
-    """Refuses an argument that a tool does not have; the SDK would drop it, and answer another question."""
+    """Rejects unknown tool arguments, which the SDK would silently ignore."""
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> Any:
         known = {tool.name: tool.input_schema["properties"] for tool in await self.list_tools()}
@@ -45,19 +45,21 @@ class _Server(MCPServer[None]):  # type: ignore[misc, unused-ignore]  # Python 3
         return await super().call_tool(name, given, context)
 
 
-def serve(shelf: Shelf) -> None:
+def serve(catalogue: BundleCatalogue) -> None:
     """Answer requests on standard input until that is closed."""
     jobs: _Jobs = SimpleQueue()
     server = _Server("ha-report", instructions=INSTRUCTIONS, version=__version__, log_level="WARNING")
-    for tool in Tools(shelf).offered():
+    for tool in Tools(catalogue).offered():
         description = " ".join(inspect.cleandoc(tool.__doc__ or "").split())
         server.add_tool(_queued(tool, jobs), description=description, annotations=_READS_ONLY, structured_output=False)
     server.prompt()(investigate)
     ended: Future[None] = Future()
     ended.add_done_callback(lambda _: jobs.put(None))
-    threading.Thread(target=_settle, args=(partial(anyio.run, server.run_stdio_async), ended), daemon=True).start()
-    for call, answer in iter(partial(_next_of, jobs), None):
-        _settle(call, answer)
+    threading.Thread(
+        target=_run_into_future, args=(partial(anyio.run, server.run_stdio_async), ended), daemon=True
+    ).start()
+    for call, answer in iter(partial(_next_job, jobs), None):
+        _run_into_future(call, answer)
     ended.result()
 
 
@@ -66,14 +68,14 @@ def investigate(question: str = "") -> str:
     return f"{INVESTIGATE}\n\nThe question: {question}" if question else INVESTIGATE
 
 
-def _next_of(jobs: _Jobs) -> _Job | None:
-    """Wait for a job in short steps: a signal that comes just before a wait, or to another thread, does not end it."""
+def _next_job(jobs: _Jobs) -> _Job | None:
+    """Poll for the next job, since a blocking wait misses signals that arrive just before it or in another thread."""
     while True:
         with suppress(Empty):
-            return jobs.get(timeout=_WAKE_S)
+            return jobs.get(timeout=_POLL_INTERVAL_S)
 
 
-def _settle(call: Callable[[], Any], result: Future[Any]) -> None:
+def _run_into_future(call: Callable[[], Any], result: Future[Any]) -> None:
     try:
         result.set_result(call())
     except Exception as error:  # noqa: BLE001 - raised again in the thread that waits for it
@@ -81,7 +83,7 @@ def _settle(call: Callable[[], Any], result: Future[Any]) -> None:
 
 
 def _queued(tool: Callable[..., str], jobs: _Jobs) -> Callable[..., str]:
-    """Return a tool that has the main thread do its work.  Of a bug, the SDK tells the client no more than that it happened."""
+    """Wrap a tool so that it runs in the main thread.  Only the messages of user errors reach the client."""
 
     @wraps(tool)
     def call(**arguments: Any) -> str:

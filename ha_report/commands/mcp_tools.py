@@ -9,7 +9,7 @@ from pydantic import Field
 from ha_report.assistant import analysis_tools
 from ha_report.assistant.answers import BadArgument, paged_text
 from ha_report.assistant.around_tool import around
-from ha_report.assistant.bundle_catalogue import Shelf
+from ha_report.assistant.bundle_catalogue import BundleCatalogue
 from ha_report.assistant.file_tools import compare_file, list_files, read_file
 from ha_report.assistant.search_tool import search
 from ha_report.commands.why import why_answer
@@ -26,19 +26,19 @@ Seconds = Annotated[int, Field(ge=0, le=86_400)]
 
 
 class Tools:
-    """The tools, on the bundles of a shelf."""
+    """The MCP tools, which work on the bundles of a catalogue."""
 
-    def __init__(self, shelf: Shelf) -> None:
-        self._shelf = shelf
+    def __init__(self, catalogue: BundleCatalogue) -> None:
+        self._catalogue = catalogue
 
     def offered(self) -> list[Callable[..., str]]:
         """Return the tools, in the order in which they are usually needed."""
-        first: list[Callable[..., str]] = [self.bundles] if self._shelf.has_choice else []
+        first: list[Callable[..., str]] = [self.bundles] if self._catalogue.has_choice else []
         return [*first, self.report, self.around, self.search, self.read, self.facts, self.why, self.compare, self.files, self.audit]  # fmt: skip
 
     def bundles(self, skip: Skip = 0) -> str:
         """List the bundles to choose from. Every other tool needs one of these names as `bundle`."""
-        return self._shelf.listing(skip)
+        return self._catalogue.listing(skip)
 
     def report(
         self,
@@ -49,7 +49,7 @@ class Tools:
         """Start here. What is down and since when, the cause as far as rules can tell, what changed before, the steps to
         take, and the lines that prove it. The first call on a large bundle takes a while.
         """  # noqa: D205 - one paragraph, as in all tools
-        return analysis_tools.report(self._shelf[bundle], skip, brief=brief)
+        return analysis_tools.report(self._catalogue[bundle], skip, brief=brief)
 
     def around(
         self,
@@ -66,7 +66,7 @@ class Tools:
         the cluster's bookkeeping and repetitions are left out. Use it at the time of the first failure, to see the
         failing program's own words and the commands and jobs that ran just before.
         """  # noqa: D205
-        opened = self._shelf[bundle]
+        opened = self._catalogue[bundle]
         moment_us = opened.moment("time", time)
         return around(opened, moment_us, seconds_before, seconds_after, node, file, skip, routine=routine)
 
@@ -85,7 +85,7 @@ class Tools:
         on processes, ports, disks, paths, packages and jobs. Use it to look up a path, port, address, user or setting that
         an error names; COMMAND= finds what people ran with sudo. With since or until, only logs are searched.
         """  # noqa: D205
-        opened = self._shelf[bundle]
+        opened = self._catalogue[bundle]
         return search(opened, pattern, node, file, opened.period(since, until), context, skip)
 
     def read(
@@ -99,7 +99,7 @@ class Tools:
         """Read numbered lines of one file, also of a compressed one. Use it for a configuration, or for the whole of a
         line that another answer cut.
         """  # noqa: D205
-        return read_file(self._shelf[bundle], file, first_line, lines, skip)
+        return read_file(self._catalogue[bundle], file, first_line, lines, skip)
 
     def facts(
         self,
@@ -114,7 +114,7 @@ class Tools:
         were banned; when nodes left, booted or were fenced; what people and jobs changed. Leave out `resource` to see
         the changes and jobs.
         """  # noqa: D205
-        opened = self._shelf[bundle]
+        opened = self._catalogue[bundle]
         return analysis_tools.facts(opened, resource, node, opened.period(since, until), skip)
 
     def why(
@@ -129,7 +129,7 @@ class Tools:
         """Say why the scheduler runs a resource on a node, or does not: the constraint, rule, attribute, failure or
         dependency that decides. Use it when a resource is stopped or misplaced without having failed.
         """  # noqa: D205
-        opened = self._shelf[bundle]
+        opened = self._catalogue[bundle]
         real_resource = analysis_tools.resource_named(opened, resource) if resource else None
         real_node = opened.nodes[opened.node(node)] if node else None
         moment = instant(opened.moment("at", at)).isoformat() if at else None
@@ -150,11 +150,11 @@ class Tools:
         skip: Skip = 0,
     ) -> str:
         """Show how one file differs between two nodes. Use it when something works on one node and fails on another."""
-        return compare_file(self._shelf[bundle], file, node, other_node, skip)
+        return compare_file(self._catalogue[bundle], file, node, other_node, skip)
 
     def files(self, bundle: Bundle = "", node: Node = "", file: Files = "", skip: Skip = 0) -> str:
         """List the files of the bundle with their lengths, the period of each log, and what could not be read."""
-        return list_files(self._shelf[bundle], node, file, skip)
+        return list_files(self._catalogue[bundle], node, file, skip)
 
     def audit(
         self,
@@ -165,4 +165,4 @@ class Tools:
         """Say whether the next failover will work: rehearses the loss of each node and checks the set-up. It is about the
         future, and does not explain an outage.
         """  # noqa: D205
-        return analysis_tools.audit(self._shelf[bundle], skip, everything=everything)
+        return analysis_tools.audit(self._catalogue[bundle], skip, everything=everything)

@@ -1,4 +1,4 @@
-"""Options that several commands have: they mean the same everywhere, and are refused in the same words."""
+"""Options that several commands share, and their validation."""
 
 from collections.abc import Callable
 from datetime import datetime, tzinfo
@@ -21,8 +21,8 @@ FROM_FILES = "from the files, otherwise local"
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 
 
-def together(*options: Decorator) -> Decorator:
-    """Return options as one, in the order in which --help is to show them."""
+def combined(*options: Decorator) -> Decorator:
+    """Combine option decorators into one; --help lists them in the given order."""
 
     def decorate(command: Callable[..., Any]) -> Callable[..., Any]:
         for option in reversed(options):
@@ -121,24 +121,24 @@ cluster = click.option(
     metavar="NAME",
     help="If the files cover several clusters, choose the one with this name or node. [default: the one in most trouble]",
 )
-reading = together(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
+reading = combined(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
 
 
 def refuse_check(form: str, *, check: bool) -> None:
-    """Raise a usage error if two options ask for an exit status."""
+    """Raise a usage error if --check is combined with --format nagios; both set the exit status."""
     if check and form == "nagios":
         raise click.UsageError("--format nagios has its own exit status: leave out --check.")
 
 
 def terminal(language: str) -> "Terminal":
-    """Return how to write for standard output."""
+    """Return the colour, language and width settings for standard output."""
     from reports.terminal.style import Terminal  # noqa: PLC0415 - a plugin wraps no text
 
     return Terminal(screen.wants_colour(), language_of(language), screen.width())
 
 
 def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> AskedWindow:
-    """Return the window that --from and --to ask for, if both are times."""
+    """Validate --from and --to, and return the window that they request."""
     for option, text in (("--from", begin), ("--to", end)):
         if text is not None:
             moment_of(option, text, zone)
@@ -149,9 +149,9 @@ def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> AskedW
 
 
 def moment_of(option: str, text: str, zone: tzinfo | None, now: datetime | None = None) -> int:
-    """Return the moment that an option means; a time of day is that of the last 24 hours before `now`."""
-    here = zone or local_zone()
+    """Parse a time option to microseconds; a bare time of day refers to the 24 hours before `now`."""
+    effective_zone = zone or local_zone()
     try:
-        return microseconds(parse_time(text, now or datetime.now(here), here))
+        return microseconds(parse_time(text, now or datetime.now(effective_zone), effective_zone))
     except ValueError as problem:
         raise click.BadParameter(f"{problem}.", param_hint=option) from problem

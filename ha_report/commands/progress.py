@@ -13,7 +13,7 @@ from contextlib import contextmanager
 
 import click
 
-from ha_report.commands.screen import is_capable
+from ha_report.commands.screen import supports_escapes
 from reports.text.control_characters import one_line
 
 DELAY_S, INTERVAL_S = 2.0, 0.25
@@ -24,7 +24,7 @@ _ERASE_LINE = "\r\x1b[2K"
 
 
 class CommandProgress:
-    """How far a command is."""
+    """The progress of a command."""
 
     def __init__(self, *, prints_steps: bool = False) -> None:
         """Begin the work; with `prints_steps`, each source is named on a line of standard error."""
@@ -47,11 +47,11 @@ class CommandProgress:
             self._label = "Analysing"
 
     def writing(self) -> None:
-        """Note that the findings are made."""
+        """Record that the report is being written."""
         self._label, self._percent = "Writing the report", _WRITING
 
     def draw(self) -> None:
-        """Draw the bar over the one before."""
+        """Redraw the bar in place."""
         bar = click.progressbar(length=100, width=_BAR_COLUMNS, show_eta=False, show_percent=False, file=sys.stderr)
         bar.pos = self._percent
         line = f"[{bar.format_bar()}] {time.monotonic() - self._began_s:.0f} s  {one_line(self._label)}"
@@ -61,11 +61,11 @@ class CommandProgress:
 
 @contextmanager
 def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator[CommandProgress]:
-    """Give the progress of the work in the block; a terminal shows it as a bar, which is erased at the end.
+    """Yield a progress tracker; on a terminal it is shown as a bar, which is erased at the end.
 
     `prints_steps` applies where there is no terminal.
     """
-    if quiet or not is_capable(errors=True) or threading.current_thread() is not threading.main_thread():
+    if quiet or not supports_escapes(errors=True) or threading.current_thread() is not threading.main_thread():
         yield CommandProgress(prints_steps=prints_steps and not quiet)
         return
     progress = CommandProgress()
@@ -74,13 +74,13 @@ def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator
         progress.draw()
         signal.setitimer(signal.ITIMER_REAL, INTERVAL_S)  # only now, so that a slow terminal gets one line at a time
 
-    before = signal.signal(signal.SIGALRM, tick)
+    previous_handler = signal.signal(signal.SIGALRM, tick)
     signal.setitimer(signal.ITIMER_REAL, DELAY_S)
     try:
         yield progress
     finally:
         signal.signal(signal.SIGALRM, signal.SIG_IGN)
         signal.setitimer(signal.ITIMER_REAL, 0)
-        signal.signal(signal.SIGALRM, before)
+        signal.signal(signal.SIGALRM, previous_handler)
         if progress.is_drawn:
             click.echo(_ERASE_LINE, err=True, nl=False)

@@ -19,11 +19,11 @@ from ha_report.errors import PARTIAL, DestinationInTheWay, NothingToRead, UserEr
 from ha_report.files.destination import refuse_links, temporary_folder, write_whole
 from reports.text.control_characters import one_line
 
-ENDINGS = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
-ARCHIVES = (*ENDINGS, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # also where nothing in it can be read any more
-MAP = ".map.json"
-UNREAD = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
-MOST_NAMED, SHOWN = 100, 5  # lines on what is left out: of a bundle, and where nothing was taken
+OUTPUT_SUFFIXES = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
+ARCHIVE_SUFFIXES = (*OUTPUT_SUFFIXES, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # identify even a damaged archive
+MAP_SUFFIX = ".map.json"
+UNREAD_WARNING = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
+MAX_LISTED, MAX_LISTED_IN_ERROR = 100, 5  # files that were left out
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -48,45 +48,45 @@ def redact(
     ha-report redact hb_report-Mon.tar.bz2 clean.tar.xz
     ha-report redact --anonymize incident clean.tar.xz
     ha-report redact /var/log/pacemaker/pacemaker.log clean.log
-    """  # noqa: D301 - click takes the character itself for a paragraph that is to be left as it is
+    """  # noqa: D301 - click needs a literal backspace
     pseudonyms = Pseudonyms() if anonymize else None
-    _refuse_what_is_there(out, pseudonyms)
-    _refuse_what_cannot_be_read(source)
+    _refuse_existing_output(out, pseudonyms)
+    _refuse_unreadable(source)
     try:
         with temporary_folder() as folder:
             cleaning = Cleaning(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
             _clean(cleaning, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error
-    _say(cleaning, out, quiet=quiet)
+    _print_summary(cleaning, out, quiet=quiet)
 
 
 def _clean(cleaning: Cleaning, source: Path, out: Path) -> None:
-    """Bring the clean bundle to its place, whole or not at all."""
-    ending = _ending_of(out)
+    """Write the redacted copy to `out`, either completely or not at all."""
+    suffix = _archive_suffix(out)
     with destination.staging(out) as staged:
         root = source.resolve()
         if _is_archive(root):
             root = _unpacked(cleaning, source)
-        _refuse_what_is_no_bundle(source, root, cleaning.left_out)
-        folder = staged / (out.name.removesuffix(ending))
+        _refuse_empty_or_report(source, root, cleaning.left_out)
+        folder = staged / (out.name.removesuffix(suffix))
         cleaning.clean(root, folder)
-        made = folder if root.is_dir() or ending else _only_file(folder, source, cleaning.left_out)
+        cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaning.left_out)
         try:
             _write_map(cleaning.pseudonyms, out)
-            pack.pack(folder, out) if ending else destination.settle(made, out)
+            pack.pack(folder, out) if suffix else destination.settle(cleaned, out)
         except BaseException:
             if cleaning.pseudonyms:
-                with suppress(OSError):  # what went wrong before is what counts
-                    map_of(out).unlink()
+                with suppress(OSError):  # keep the original error
+                    pseudonym_map_path(out).unlink()
             raise
 
 
 def _is_archive(source: Path) -> bool:
-    """Return whether a tar archive is given, or what was one once."""
+    """Return whether `source` is a tar archive, possibly a damaged one."""
     if source.is_dir():
         return False
-    if source.name.lower().endswith(ARCHIVES):
+    if source.name.lower().endswith(ARCHIVE_SUFFIXES):
         return True
     try:
         return is_archive_file(source)
@@ -95,24 +95,24 @@ def _is_archive(source: Path) -> bool:
 
 
 def _unpacked(cleaning: Cleaning, source: Path) -> Path:
-    """Return the folder with what an archive holds; what could not be taken is noted."""
+    """Unpack an archive and return its folder; members that could not be unpacked are recorded."""
     try:
-        done = unpack(source, cleaning.scratch / "bundle", cleaning.limits)
+        unpacked = unpack(source, cleaning.scratch / "bundle", cleaning.limits)
     except OSError as error:
         raise _cannot_read(source, error) from error
-    cleaning.note_losses(done, source.name, "")
-    return done.root
+    cleaning.note_losses(unpacked, source.name, "")
+    return unpacked.root
 
 
 def _only_file(folder: Path, source: Path, left_out: Mapping[str, str]) -> Path:
-    """Return the one file that was cleaned, beside the record."""
-    made = [path for path in folder.iterdir() if path.name != RECORD]
-    if not made:
-        raise _nothing_taken(source, left_out)
-    return made[0]
+    """Return the single redacted file in `folder`, ignoring the redaction record."""
+    cleaned = [path for path in folder.iterdir() if path.name != RECORD]
+    if not cleaned:
+        raise _nothing_readable(source, left_out)
+    return cleaned[0]
 
 
-def _refuse_what_cannot_be_read(source: Path) -> None:
+def _refuse_unreadable(source: Path) -> None:
     try:
         if source.is_dir():
             next(source.iterdir(), None)
@@ -128,11 +128,11 @@ def _cannot_read(source: Path, error: OSError) -> UserError:
     return UserError(f"{source} could not be read: {error.strerror or error}.")
 
 
-def _refuse_what_is_no_bundle(source: Path, root: Path, left_out: Mapping[str, str]) -> None:
-    """Raise NothingToRead where nothing would be left to clean."""
+def _refuse_empty_or_report(source: Path, root: Path, left_out: Mapping[str, str]) -> None:
+    """Raise NothingToRead if `root` has no files, or only those of a report."""
     names = {name for path, name in files_of(root) if not path.is_symlink()}
     if not names and left_out:
-        raise _nothing_taken(source, left_out)
+        raise _nothing_readable(source, left_out)
     if not names:
         raise NothingToRead(f"{source} contains no files.\nGive a bundle's directory or tar archive.")
     if names <= {*destination.REPORT}:
@@ -141,52 +141,52 @@ def _refuse_what_is_no_bundle(source: Path, root: Path, left_out: Mapping[str, s
         )
 
 
-def _nothing_taken(source: Path, left_out: Mapping[str, str]) -> NothingToRead:
-    reasons = "\n".join(list(_named(left_out))[:SHOWN])
+def _nothing_readable(source: Path, left_out: Mapping[str, str]) -> NothingToRead:
+    reasons = "\n".join(list(_left_out_lines(left_out))[:MAX_LISTED_IN_ERROR])
     return NothingToRead(f"Nothing in {source} could be read, so nothing was written.\n{reasons}")
 
 
-def _refuse_what_is_there(out: Path, pseudonyms: Pseudonyms | None) -> None:
-    for path in (out, map_of(out)) if pseudonyms else (out,):
+def _refuse_existing_output(out: Path, pseudonyms: Pseudonyms | None) -> None:
+    for path in (out, pseudonym_map_path(out)) if pseudonyms else (out,):
         refuse_links(path)
         if path.exists():
             raise DestinationInTheWay(f"{path} already exists.\nChoose another name.")
 
 
-def map_of(out: Path) -> Path:
-    """Return where the map of a bundle's pseudonyms goes: beside it, never into it."""
-    return out.with_name(out.name.removesuffix(_ending_of(out)) + MAP)
+def pseudonym_map_path(out: Path) -> Path:
+    """Return the path of the pseudonym map, which is outside the bundle so that it is not shared with it."""
+    return out.with_name(out.name.removesuffix(_archive_suffix(out)) + MAP_SUFFIX)
 
 
-def _ending_of(out: Path) -> str:
-    """Return the ending that makes a name that of an archive; none for a folder or a single file."""
-    return next((suffix for suffix in ENDINGS if out.name.endswith(suffix)), "")
+def _archive_suffix(out: Path) -> str:
+    """Return the archive suffix of `out`; "" for a folder or a single file."""
+    return next((suffix for suffix in OUTPUT_SUFFIXES if out.name.endswith(suffix)), "")
 
 
 def _write_map(pseudonyms: Pseudonyms | None, out: Path) -> None:
     if pseudonyms:
-        write_whole(map_of(out), pseudonyms.as_json())
+        write_whole(pseudonym_map_path(out), pseudonyms.as_json())
 
 
-def _named(left_out: Mapping[str, str]) -> Iterator[str]:
-    """Yield a line for each file that is left out, as far as anybody reads them."""
-    for file, why in sorted(left_out.items())[:MOST_NAMED]:
+def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:
+    """Yield a line for each file that was left out, up to MAX_LISTED."""
+    for file, why in sorted(left_out.items())[:MAX_LISTED]:
         yield f"{one_line(file)}: left out: {one_line(why)}"
-    if len(left_out) > MOST_NAMED:
-        yield f"{len(left_out) - MOST_NAMED} more are left out; {RECORD} lists them all"
+    if len(left_out) > MAX_LISTED:
+        yield f"{len(left_out) - MAX_LISTED} more are left out; {RECORD} lists them all"
 
 
-def _say(cleaning: Cleaning, out: Path, *, quiet: bool) -> None:
+def _print_summary(cleaning: Cleaning, out: Path, *, quiet: bool) -> None:
     masked = sum(sum(counts.values()) for counts in cleaning.redacted.values())
     if not quiet:
         lost = sum(not why.startswith("an earlier report") for why in cleaning.left_out.values())
         rest = f"; {lost} left out" if lost else ""
         click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaning.redacted)} files{rest}.")
         if cleaning.pseudonyms:
-            click.echo(f"Wrote {map_of(out)}: the list of pseudonyms. Do not share it.")
-    for line in _named(cleaning.left_out):
+            click.echo(f"Wrote {pseudonym_map_path(out)}: the list of pseudonyms. Do not share it.")
+    for line in _left_out_lines(cleaning.left_out):
         click.echo(f"ha-report: {line}", err=True)
     if cleaning.unread:
-        click.echo(UNREAD, err=True)
+        click.echo(UNREAD_WARNING, err=True)
     if any(not why.startswith("an earlier report") for why in cleaning.left_out.values()):
         sys.exit(PARTIAL)

@@ -1,4 +1,4 @@
-"""The command `rules`: lists and explains rules, and symptoms (what agents and daemons say when they fail, and what it means).
+"""The command `rules`: lists and explains the rules and the symptoms (known error messages of agents and daemons).
 
 docs/reference/rules.md is generated from the same texts.
 """
@@ -33,7 +33,7 @@ from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import rule_texts
 
 _PIPED_WIDTH = 100
-_MARKED = when_used(r"'?<([A-Z_0-9]+)>'?")
+_PLACEHOLDER = when_used(r"'?<([A-Z_0-9]+)>'?")
 _OPTIONAL = when_used(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
 
@@ -53,7 +53,7 @@ def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> Non
     ha-report rules ipaddr2-no-route
     ha-report rules filesystem-no-device
     ha-report rules --check orders.toml
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     if schema and (names or check):
         raise click.UsageError("--schema takes no other argument.")
     if check and not names:
@@ -92,21 +92,23 @@ def _mistakes_in(name: str) -> int:
 
 def _looked_up(words: tuple[str, ...]) -> Iterable[str]:
     """Return the explanation of the rule or symptom that is named, or else the list of those with all the words."""
-    known = {entry.id: entry for entry in every()}
+    known_rules = {entry.id: entry for entry in every()}
     known_symptoms = {symptom.id: symptom for symptom in (*symptoms(), *daemon_symptoms())}
     name = " ".join(words)
-    if name in known:
-        return explained(known[name])
+    if name in known_rules:
+        return rule_lines(known_rules[name])
     if name in known_symptoms:
-        return meant(known_symptoms[name])
-    found = {key: rule for key, rule in known.items() if _has_all(words, key, rule.find.__doc__ or "")}
+        return symptom_lines(known_symptoms[name])
+    found = {key: rule for key, rule in known_rules.items() if _has_all(words, key, rule.find.__doc__ or "")}
     found_symptoms = {
         key: row
         for key, row in known_symptoms.items()
         if _has_all(words, key, in_general(row.title), agents_of(row), *row.anchors)
     }
     if not (found or found_symptoms):
-        hint = "".join(f" Did you mean {close!r}?" for close in get_close_matches(name, [*known, *known_symptoms], 1))
+        hint = "".join(
+            f" Did you mean {close!r}?" for close in get_close_matches(name, [*known_rules, *known_symptoms], 1)
+        )
         raise click.UsageError(f"No rule or symptom matches {name!r}.{hint}")
     return listed(found, found_symptoms)
 
@@ -116,12 +118,12 @@ def _has_all(words: Iterable[str], *texts: str) -> bool:
     return all(word in text for word in " ".join(words).lower().split())
 
 
-def listed(known: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
+def listed(known_rules: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
     """Yield a line for each rule, then one for each symptom."""
-    column = max(map(len, (*known, *known_symptoms))) + 2
-    for name, rule in sorted(known.items()):
+    column = max(map(len, (*known_rules, *known_symptoms))) + 2
+    for name, rule in sorted(known_rules.items()):
         yield _entry(name, summary(rule), column)
-    if known and known_symptoms:
+    if known_rules and known_symptoms:
         yield ""
     if known_symptoms:
         yield "Symptoms: what agents and daemons say, and what it means"
@@ -142,19 +144,19 @@ def _filled(text: str, first: str = "", later: str = "") -> str:
     return textwrap.fill(text, screen.terminal_width() or _PIPED_WIDTH, initial_indent=first, subsequent_indent=later)
 
 
-def more_on(rule: Rule) -> str:
-    """Return what more the rule's docstring says, as one paragraph."""
+def rule_details(rule: Rule) -> str:
+    """Return the rule's docstring after its first line, as one paragraph."""
     return " ".join(inspect.cleandoc(rule.find.__doc__ or "").partition("\n")[2].split())
 
 
-def explained(rule: Rule) -> Iterator[str]:
+def rule_lines(rule: Rule) -> Iterator[str]:
     """Yield what a terminal shows of one rule."""
     yield rule.id
     yield ""
-    yield _filled(f"{capital(summary(rule))}.")
-    if more_on(rule):
+    yield _filled(f"{capitalized(summary(rule))}.")
+    if rule_details(rule):
         yield ""
-        yield _filled(more_on(rule))
+        yield _filled(rule_details(rule))
     yield ""
     yield "Looks at:"
     for subject in rule_texts()[rule.id]["looks_at"]:
@@ -165,15 +167,15 @@ def explained(rule: Rule) -> Iterator[str]:
 
 
 def agents_of(row: Symptom) -> str:
-    """Return the agents or daemons that say it."""
+    """Return the agents or daemons that log a symptom's message."""
     return ", ".join(row.programs or row.agents)
 
 
-def meant(row: Symptom) -> Iterator[str]:
+def symptom_lines(row: Symptom) -> Iterator[str]:
     """Yield what a terminal shows of one symptom."""
     yield row.id
     yield ""
-    yield _filled(f"{capital(in_general(row.title))}. {in_general(row.cause, is_sentence=True)}")
+    yield _filled(f"{capitalized(in_general(row.title))}. {in_general(row.cause, is_sentence=True)}")
     yield ""
     yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
@@ -206,22 +208,22 @@ def _step(line: str) -> str:
 
 
 def steps(wanted: Iterable[Step]) -> Iterator[str]:
-    """Yield sentences and commands for a cluster of which nothing is known; commands have <NAME> for each value."""
+    """Yield remedy steps in generic form, with a <NAME> placeholder for each value in a command."""
     incident = build([], Readings())
     for step in wanted:
         if isinstance(step, Advice):
             arguments = tuple(in_short(_OPTIONAL.sub("", argument)) for argument in step.arguments)
             for line in lines_of(incident, [step._replace(arguments=arguments)], {}):
                 if is_command(line):
-                    yield _MARKED.sub(r"<\1>", line)
+                    yield _PLACEHOLDER.sub(r"<\1>", line)
                 else:
-                    yield in_general(_MARKED.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True)
+                    yield in_general(_PLACEHOLDER.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True)
         elif isinstance(step, str) and not is_command(step):
             yield in_general(step, is_sentence=True)
         else:
             yield in_short(step if isinstance(step, str) else command_of(step))
 
 
-def capital(text: str) -> str:
-    """Return a sentence's words with a capital letter in front."""
+def capitalized(text: str) -> str:
+    """Return `text` with its first letter in upper case."""
     return text[0].upper() + text[1:]

@@ -17,21 +17,21 @@ PAGER_HELP = "On a terminal, show long output in a pager. [default: yes]"
 # As in git: quit if the text fits, pass colours on, and leave the text on the screen.
 _LESS = "-FRX"
 # Typographic characters of reports, and what an old terminal shows instead of them.
-_SIMPLER = {
+_ASCII_FALLBACKS = {
     "–": "-", "—": "-", "…": "...", "‘": "'", "’": "'", "“": '"', "”": '"', "•": "*", "·": ".", "→": "->", "←": "<-", "×": "x", "≥": ">=",
     "≤": "<=", "\u00a0": " ", "\u202f": " ",
 }  # fmt: skip
 _HANDLER = "ha-report.simpler"
 
 
-def is_capable(*, errors: bool = False) -> bool:
+def supports_escapes(*, errors: bool = False) -> bool:
     """Return whether standard output, or standard error, is a terminal that understands escape sequences."""
     return (sys.stderr if errors else sys.stdout).isatty() and os.environ.get("TERM") != "dumb"
 
 
 def wants_colour() -> bool:
     """Return whether to print in colour: on a terminal, unless NO_COLOR has a value."""
-    return is_capable() and not os.environ.get("NO_COLOR")
+    return supports_escapes() and not os.environ.get("NO_COLOR")
 
 
 def terminal_width() -> int | None:
@@ -56,37 +56,37 @@ def has_piped_input() -> bool:
 
 def print_paged(text: str, *, pager: bool = True) -> None:
     """Print a text; through the user's pager if it is too long for the terminal."""
-    if not (pager and is_capable()) or text.count("\n") + 1 < shutil.get_terminal_size().lines:
+    if not (pager and supports_escapes()) or text.count("\n") + 1 < shutil.get_terminal_size().lines:
         click.echo(text)
         return
     os.environ.setdefault("LESS", _LESS)
-    with _keyboard():
+    with _stdin_from_terminal():
         click.echo_via_pager(text)
 
 
 @contextmanager
-def _keyboard() -> Iterator[None]:
-    """Make the terminal standard input, without which click starts no pager; a piped log has been read by now."""
-    before = sys.stdin
+def _stdin_from_terminal() -> Iterator[None]:
+    """Read standard input from /dev/tty, since click starts no pager otherwise; piped input has been read by now."""
+    original_stdin = sys.stdin
     with ExitStack() as stack:
         with suppress(OSError):
             sys.stdin = stack.enter_context(open("/dev/tty", encoding="utf-8"))  # noqa: PTH123
         try:
             yield
         finally:
-            sys.stdin = before
+            sys.stdin = original_stdin
 
 
-def _simpler(problem: UnicodeError) -> tuple[str, int]:
+def _ascii_fallback(problem: UnicodeError) -> tuple[str, int]:
     if not isinstance(problem, UnicodeEncodeError):
         raise problem
     missing = problem.object[problem.start : problem.end]
-    return "".join(_SIMPLER.get(character, "?") for character in missing), problem.end
+    return "".join(_ASCII_FALLBACKS.get(character, "?") for character in missing), problem.end
 
 
 def replace_unknown_characters() -> None:
     """Let standard output and standard error replace what their encoding lacks."""
-    codecs.register_error(_HANDLER, _simpler)
+    codecs.register_error(_HANDLER, _ascii_fallback)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors=_HANDLER)

@@ -66,7 +66,7 @@ def show(
     ha-report show --format json incident.tar.xz
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
     if len(chosen := [name for name, is_given in views.items() if is_given]) > 1:
         raise click.UsageError(f"Give {chosen[0]} or {chosen[1]}, not both.")
@@ -87,11 +87,11 @@ def show(
             summary = mask(
                 build_summary(incident, diagnosis.findings, version=__version__, quotes=brief or form == "json")
             )
-            text = _short(summary, form, language)
+            text = _short_report(summary, form, language)
         elif everything:
-            text = _whole(incident, diagnosis, mask, language)
+            text = _full_report(incident, diagnosis, mask, language)
         else:
-            text = _default(incident, diagnosis, mask, language)
+            text = _default_report(incident, diagnosis, mask, language)
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
         exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
@@ -100,7 +100,7 @@ def show(
     exit_with_problems(problems)
 
 
-def _short(summary: Summary, form: str, language: str) -> str:
+def _short_report(summary: Summary, form: str, language: str) -> str:
     if form == "json":
         from reports.exports import verdict_json  # noqa: PLC0415
 
@@ -112,7 +112,7 @@ def _short(summary: Summary, form: str, language: str) -> str:
     return nagios_and_prometheus.nagios(summary) if form == "nagios" else nagios_and_prometheus.prometheus(summary)
 
 
-def _default(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
+def _default_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
     from reports.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
@@ -120,13 +120,13 @@ def _default(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str
     return "\n".join(default_view.lines(report, options.terminal(language)))
 
 
-def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
+def _full_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
     from reports.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
     report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__))
-    look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
-    lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **look)
+    settings = {"encoding": sys.stdout.encoding or "ascii", "language": language}
+    lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **settings)
     return "\n".join(lines)
 
 

@@ -18,7 +18,7 @@ from ha_report.commands.collect import collect
 from ha_report.errors import PARTIAL, UserError
 
 KEEP = 5
-SETTLE_S = 30  # what follows from a failure is logged within it
+SETTLE_S = 30  # wait for the consequences of a failure to be logged
 FAILURE_CHARACTERS = 300
 STATE, GATHERING, BUNDLES = "incidents.json", "gathering", "bundles"
 
@@ -111,33 +111,33 @@ def gather(keep: int, then: Path | None) -> None:
     time.sleep(SETTLE_S)
     syslog.openlog("ha-report")
     dest = home / BUNDLES / time.strftime("%Y%m%d-%H%M%S")
-    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gathered(dest)}")
-    if then and (problem := _handed_over(dest, then)):
+    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gather_bundle(dest)}")
+    if then and (problem := _run_site_program(dest, then)):
         syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
     one_bundle_per_incident.remove_oldest(home / BUNDLES, keep)
     (home / GATHERING).unlink(missing_ok=True)
 
 
-def _gathered(dest: Path) -> str:
-    """Gather a bundle, and return the words that say where it is, or why there is none."""
+def _gather_bundle(dest: Path) -> str:
+    """Gather a bundle, and return a message with its location or the error."""
     # An hour, and at most 50 MB of each log, cost a node little, and show what came before.
-    wanted = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", str(dest)]
+    arguments = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", str(dest)]
     try:
-        collect.main(wanted, "ha-report", standalone_mode=False)
+        collect.main(arguments, "ha-report", standalone_mode=False)
     except SystemExit:
-        pass  # the bundle has not everything
+        pass  # the bundle is partial
     except UserError as error:
         return f"no bundle was gathered: {error.message}"
     return f"the report is in {dest}/index.html"
 
 
-def _handed_over(bundle: Path, program: Path) -> str | None:
+def _run_site_program(bundle: Path, program: Path) -> str | None:
     """Run the site's program with the verdict on a bundle; return what went wrong."""
     from ha_report.commands.show import show  # noqa: PLC0415 - the other commands of watch need no diagnosis
 
     verdict = io.StringIO()
     try:
-        with redirect_stdout(verdict), suppress(SystemExit):  # the bundle has not everything
+        with redirect_stdout(verdict), suppress(SystemExit):  # the bundle is partial
             show.main(["--format", "json", str(bundle)], "ha-report", standalone_mode=False)
     except UserError as error:
         return f"{program} was not run: {error.message}"
@@ -155,5 +155,5 @@ def _members(access: Access) -> tuple[str, ...]:
 
 
 def _program() -> str:
-    """Return the path of this program; other nodes may have it elsewhere, and then look for it."""
+    """Return the path of ha-report on this node; other nodes search for it if theirs differs."""
     return str(Path(shutil.which(sys.argv[0]) or "ha-report").absolute())

@@ -21,7 +21,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.wording.phrases import listed
 from ha_report.masking.mask import Mask
-from ha_report.placement.cib_at_time import Evaluated, evaluated, latest, scheduler_inputs, state_at
+from ha_report.placement.cib_at_time import EvaluatedCib, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moves import moves as moves_of
@@ -79,7 +79,7 @@ def why(
     ha-report why incident.tar.xz r_ip node02
     ha-report why incident.tar.xz r_ip --at 03:12
     ha-report why incident.tar.xz r_ip --moves
-    """  # noqa: D301 - click wants the backspace itself
+    """  # noqa: D301 - click needs a literal backspace
     if at is not None:
         options.moment_of("--at", at, zone)
     with (
@@ -109,13 +109,13 @@ def why_answer(
 ) -> str:
     """Return what the command prints."""
     state = None if moves else _state(incident, at, zone)
-    asked = _Question(incident, mask, WhyText(incident, mask, terminal), state, node, at, moves)
+    question = _Question(incident, mask, WhyText(incident, mask, terminal), state, node, at, moves)
     names = [resource] if resource else _down(incident, state if at else None)
     if form == "json" and (moves or state or not resource):
-        data = [asked.data(name, is_named=bool(resource)) for name in names]
+        data = [question.data(name, is_named=bool(resource)) for name in names]
         return as_json(data[0] if resource else {"resources": data})
-    text = "\n\n".join(asked.text(name, is_named=bool(resource)) for name in names)
-    return text or asked.page.sentence(Phrase("These files show no resource that is down."))
+    text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
+    return text or question.page.sentence(Phrase("These files show no resource that is down."))
 
 
 class _Question(NamedTuple):
@@ -124,13 +124,13 @@ class _Question(NamedTuple):
     incident: Incident
     mask: Mask
     page: WhyText
-    state: Evaluated | None  # None: no file has a CIB with a status
+    state: EvaluatedCib | None  # None: no file has a CIB with a status
     node: str | None
     at: str | None
     moves: bool
 
     def text(self, resource: str, *, is_named: bool) -> str:
-        """Return the answer for a terminal; for a resource that the user named, to know nothing is an error."""
+        """Return the answer for a terminal; raise UserError if nothing is known about a resource that the user named."""
         if self.moves:
             moves = self.page.moves(resource, self.mask(moves_of(self.incident, resource)))
             return moves if is_named else f"{self.page.sentence(self.mask(resource))}\n{moves}"
@@ -147,7 +147,7 @@ class _Question(NamedTuple):
         return self.page.sentence(self.mask(unknown))
 
     def data(self, resource: str, *, is_named: bool) -> dict[str, Any]:
-        """Return the answer for programs; without a CIB it has no nodes."""
+        """Return the answer as JSON data; without a CIB its list of nodes is empty."""
         if self.moves:
             return moves_as_data(self.incident, self.mask, resource, self.mask(moves_of(self.incident, resource)))
         if self.state is None or not (is_named or self._is_configured(resource)):
@@ -157,14 +157,14 @@ class _Question(NamedTuple):
     def _is_configured(self, resource: str) -> bool:
         return self.state is not None and bool(Explainer(self.state.situation).answers(resource))
 
-    def _answers(self, state: Evaluated, resource: str) -> list[PlacementAnswer]:
+    def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
         if self.at is None:
             return self.mask(with_failure_causes(self.incident, present_answers(self.incident, answers), None))
         return self.mask(with_failure_causes(self.incident, answers, state.time_us))
 
 
-def _down(incident: Incident, earlier: Evaluated | None) -> list[str]:
+def _down(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
     """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
     if earlier is None:
         state = present_state(incident)
@@ -176,7 +176,7 @@ def _down(incident: Incident, earlier: Evaluated | None) -> list[str]:
     ]
 
 
-def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated | None:
+def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
     """Return the evaluation of the moment that the user asks for; None if no file has any state."""
     inputs = scheduler_inputs(incident)
     if at is None:
@@ -194,7 +194,7 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
     return evaluated(incident, state)
 
 
-def _answers(state: Evaluated, resource: str, node: str | None) -> list[PlacementAnswer]:
+def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[PlacementAnswer]:
     moment = state.situation.moment
     answers = Explainer(state.situation).answers(resource)
     if not answers:
@@ -202,17 +202,19 @@ def _answers(state: Evaluated, resource: str, node: str | None) -> list[Placemen
             base_name(member.id) for top in moment.resources for member in top.walk() if not member.removed
         )
         raise click.BadParameter(
-            f"{resource!r} is not a resource of this cluster; {_some(names)}.", param_hint="RESOURCE"
+            f"{resource!r} is not a resource of this cluster; {_available_names(names)}.", param_hint="RESOURCE"
         )
     if node is None:
         return answers
     chosen = [answer for answer in answers if answer.node.lower() == node.lower()]
     if not chosen:
         names = dict.fromkeys(answer.node for answer in answers)
-        raise click.BadParameter(f"{node!r} is not a node of this cluster; {_some(names)}.", param_hint="NODE")
+        raise click.BadParameter(
+            f"{node!r} is not a node of this cluster; {_available_names(names)}.", param_hint="NODE"
+        )
     return chosen
 
 
-def _some(names: dict[str, None]) -> str:
+def _available_names(names: dict[str, None]) -> str:
     shown = list(names)[:_MOST_NAMED]
     return f"it has {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
-from ha_report.placement.cib_at_time import Evaluated
+from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.times import utc
@@ -17,9 +17,9 @@ from reports.text.control_characters import encodable
 
 
 def answers_as_data(
-    incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[PlacementAnswer]
+    incident: Incident, mask: Mask, state: EvaluatedCib, answers: Sequence[PlacementAnswer]
 ) -> dict[str, Any]:
-    """Return the answers for the nodes, which are masked already; `mask` is for what is added to them."""
+    """Return the JSON data for `answers`, which are already masked; `mask` is applied to file names and remedies."""
     file = mask(state.file)
     return {
         "resource": answers[0].resource,

@@ -10,7 +10,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.masking.mask import Mask
-from ha_report.placement.cib_at_time import Evaluated
+from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import instant
@@ -42,19 +42,19 @@ _COLOURS = {
 
 
 class WhyText:
-    """The lines about one incident."""
+    """Formats the answers of `why` for one incident."""
 
     def __init__(self, incident: Incident, mask: Mask, terminal: Terminal) -> None:
-        """Prepare for one incident; what the methods are given is masked already, and `mask` is for the rest."""
+        """The methods expect masked arguments; `mask` is applied to what they look up in `incident`."""
         self._incident, self._mask, self._terminal, self._say = incident, mask, terminal, terminal.say
         self._nodes = mask(tuple(cluster_nodes(incident)))
         self._shown: set[tuple[str, ...]] = set()  # remedies that were printed already
 
     def sentence(self, text: str) -> str:
-        """Return a sentence by itself."""
+        """Return one sentence, translated and wrapped."""
         return "\n".join(self._text(text))
 
-    def answers(self, state: Evaluated, answers: Sequence[PlacementAnswer], node: str | None) -> str:
+    def answers(self, state: EvaluatedCib, answers: Sequence[PlacementAnswer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
         name, file = answers[0].resource, self._mask(state.file)
         lines = [
@@ -91,7 +91,7 @@ class WhyText:
             )
         return Phrase("{resource} is not running on any node.", resource=name)
 
-    def _origin(self, state: Evaluated, file: str) -> str:
+    def _origin(self, state: EvaluatedCib, file: str) -> str:
         if state.time_us is None:
             return Phrase("State when the files were gathered ({file})", file=file)
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"

@@ -12,12 +12,12 @@ from itertools import zip_longest
 from typing import Any
 
 from ha_report.fleet.query import QueryResult, plain
-from reports.exports.events_csv import guarded
+from reports.exports.events_csv import formula_safe
 from reports.terminal.style import columns, padded, wrapped
 from reports.text.control_characters import one_line
 
-WIDEST = 60  # characters of a cell, where the width of the output is not known
-NARROWEST = 19  # a column is not wrapped to less; a time has as many characters
+MAX_CELL_WIDTH = 60  # characters of a cell, where the width of the output is not known
+MIN_COLUMN_WIDTH = 19  # a column is not wrapped to less; a time has as many characters
 GAP = "  "
 
 
@@ -29,20 +29,20 @@ def format_answer(answer: QueryResult, form: str, width: int | None = None) -> s
 def table(answer: QueryResult, width: int | None = None) -> str:
     """Return aligned columns with their names above, numbers to the right; long cells are wrapped to fit `width`.
 
-    The name of a column of times says their zone.
+    Columns of times get "(UTC)" in their heading.
     """
     names = [
-        f"{name} (UTC)" if any(isinstance(row[place], datetime) for row in answer.rows) else name
-        for place, name in enumerate(answer.columns)
+        f"{name} (UTC)" if any(isinstance(row[index], datetime) for row in answer.rows) else name
+        for index, name in enumerate(answer.columns)
     ]
     cells = [names, *([cell(value, whole=bool(width)) for value in row] for row in answer.rows)]
     widths = _fitted([max(map(columns, column)) for column in zip(*cells, strict=True)], width)
     if widths is None:
-        return _records(cells, width or WIDEST)
+        return _records(cells, width or MAX_CELL_WIDTH)
     numeric = [
-        any(row[place] is not None for row in answer.rows)
-        and all(isinstance(row[place], int | float | None) for row in answer.rows)
-        for place in range(len(answer.columns))
+        any(row[index] is not None for row in answer.rows)
+        and all(isinstance(row[index], int | float | None) for row in answer.rows)
+        for index in range(len(answer.columns))
     ]
     return "".join(f"{line.rstrip()}\n" for row in cells for line in _row_lines(row, widths, numeric))
 
@@ -52,9 +52,9 @@ def _fitted(widths: list[int], width: int | None) -> list[int] | None:
     if width is None:
         return widths
     room = width - len(GAP) * (len(widths) - 1)
-    limits = range(max(room, NARROWEST), NARROWEST - 1, -1)
-    most = next((limit for limit in limits if sum(min(own, limit) for own in widths) <= room), None)
-    return None if most is None else [min(own, most) for own in widths]
+    limits = range(max(room, MIN_COLUMN_WIDTH), MIN_COLUMN_WIDTH - 1, -1)
+    most = next((limit for limit in limits if sum(min(column_width, limit) for column_width in widths) <= room), None)
+    return None if most is None else [min(column_width, most) for column_width in widths]
 
 
 def _row_lines(row: Sequence[str], widths: Sequence[int], numeric: Sequence[bool]) -> Iterator[str]:
@@ -89,14 +89,14 @@ def cell(value: Any, *, whole: bool = False) -> str:
     if value is None:
         return "-"
     text = f"{value:%Y-%m-%d %H:%M:%S}" if isinstance(value, datetime) else one_line(str(plain(value)))
-    return text if whole or len(text) <= WIDEST else f"{text[: WIDEST - 1]}…"
+    return text if whole or len(text) <= MAX_CELL_WIDTH else f"{text[: MAX_CELL_WIDTH - 1]}…"
 
 
 def as_csv(answer: QueryResult) -> str:
     """Return CSV with a header; a list is JSON in its cell, and what is unknown an empty cell."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
-    writer.writerow(map(guarded, answer.columns))
+    writer.writerow(map(formula_safe, answer.columns))
     for row in answer.rows:
         values = map(plain, row)
         writer.writerow([_csv_cell(value) for value in values])
@@ -106,7 +106,7 @@ def as_csv(answer: QueryResult) -> str:
 def _csv_cell(value: Any) -> str:
     if value is None:
         return ""
-    return guarded(json.dumps(value, ensure_ascii=False) if isinstance(value, list | dict) else value)
+    return formula_safe(json.dumps(value, ensure_ascii=False) if isinstance(value, list | dict) else value)
 
 
 def as_json(answer: QueryResult) -> str:

@@ -34,7 +34,7 @@ class Task(NamedTuple):
     stamp: str | None  # hash of the names, sizes and times of its files
     known: tuple[str, ...] = ()  # hashes of indexed bundles with which it may be identical
     zone: str | None = None  # for times without a zone
-    knowledge: SiteFiles = ()  # the site's own symptoms: a worker does not read its own folders
+    knowledge: SiteFiles = ()  # the site's symptom files; a worker ignores those on its machine
 
 
 @dataclass
@@ -96,7 +96,7 @@ def _rows(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
         findings, mask = findings_of(incident), Mask(incident)
         losses = mask(rehearsal_of(incident, with_resources=False))
-        # Before signatures are made of them.
+        # Mask these before the failure signatures are derived from them.
         findings, incident.failed_operations, incident.inputs = mask(
             (findings, incident.failed_operations, incident.inputs)
         )

@@ -65,7 +65,7 @@ def _found_remotely(url: str) -> Iterator[FoundBundle]:
 
 
 def bundles_at(path: Path) -> Iterator[Path]:
-    """Yield the bundles at or below `path`; a file that the user names is one in any case."""
+    """Yield the bundles at or below `path`; a file that is named directly always counts as a bundle."""
     if path.is_dir():
         yield from _in_folder(path)
     elif path.exists():
@@ -100,7 +100,7 @@ def _entries(folder: Path) -> list[os.DirEntry[str]]:
     try:
         return sorted(os.scandir(folder), key=lambda entry: entry.name)
     except OSError:
-        return []  # a folder that cannot be read is no bundle that can be read
+        return []  # skip unreadable folders
 
 
 def _found(path: Path) -> FoundBundle:
@@ -155,7 +155,7 @@ def _content_of(path: Path, status: os.stat_result) -> str:
 
 @contextmanager
 def local_copy(url: str) -> Iterator[Path]:
-    """Give the local path of a bundle; a copy from a URL is removed at the end of the context."""
+    """Yield the local path of a bundle; a copy from a URL is removed at the end of the context."""
     if "://" not in url and "::" not in url:
         yield Path(url)
         return

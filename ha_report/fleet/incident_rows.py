@@ -30,10 +30,10 @@ from ha_report.times import utc
 from reports.content.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
-NO_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})
+DEFAULT_CLUSTER_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})
 MOST_NODES = 4  # in the label of a cluster without a name
 LONGEST_LABEL = 200  # bytes of a folder name; most file systems allow 255
-_LONGEST = 120  # characters of a reason; the rest is mostly about one cluster
+_LONGEST_REASON = 120  # characters of a reason; the rest is mostly about one cluster
 _ADDRESSES_AND_NUMBERS = when_used(
     r"(?P<ADDRESS>\b\d{1,3}(?:\.\d{1,3}){3}\b(?:/\d+)?|(?<![\w:])(?:[0-9a-f]{0,4}:){2,7}[0-9a-f]{0,4}(?![\w:]))"
     r"|(?P<HEX>\b0x[0-9a-f]+\b|\b[0-9a-f]{8,}\b)"
@@ -78,7 +78,7 @@ def cluster_label(incident: Incident) -> str:
     """Return the name of the cluster, or the names of its nodes if it has none or a default name."""
     names = (entry.facts.cluster_name for entry in incident.facts if isinstance(entry.facts, StackFacts))
     name = incident.cluster.name or next(filter(None, names), None)
-    if not name or name in NO_NAMES:
+    if not name or name in DEFAULT_CLUSTER_NAMES:
         nodes = sorted(known_nodes(incident))
         more = f"+{len(nodes) - MOST_NODES} more" if len(nodes) > MOST_NODES else ""
         name = "+".join(nodes[:MOST_NODES]) + more or "unknown"
@@ -201,20 +201,20 @@ def _identity(*parts: object) -> str:
 def features_of(incident: Incident, findings: Sequence[Finding]) -> tuple[str, ...]:
     """Return the signature of each error finding and failed operation, sorted.
 
-    It says what failed and how, in words that are the same in clusters with the same cause: without names, addresses and numbers.
+    A signature omits names, addresses and numbers, so that it is equal in clusters with the same cause.
     """
     names = _names(incident)
-    signatures = {_of_finding(incident, finding) for finding in findings if finding.severity == "error"}
-    signatures |= {_of_failure(incident, failed, names) for failed in incident.failed_operations}
+    signatures = {_finding_signature(incident, finding) for finding in findings if finding.severity == "error"}
+    signatures |= {_failure_signature(incident, failed, names) for failed in incident.failed_operations}
     return tuple(sorted(signatures))
 
 
-def _of_finding(incident: Incident, finding: Finding) -> str:
+def _finding_signature(incident: Incident, finding: Finding) -> str:
     agent = agent_of(incident, finding.resource) if finding.resource else None
     return " ".join(filter(None, ["finding", finding.rule, finding.symptom, agent_type(agent)]))
 
 
-def _of_failure(incident: Incident, failed: FailedOperation, names: re.Pattern[str] | None) -> str:
+def _failure_signature(incident: Incident, failed: FailedOperation, names: re.Pattern[str] | None) -> str:
     agent = agent_type(agent_of(incident, failed.resource, failed.agent)) or "unknown agent"
     recurring = "recurring " if failed.interval_ms else ""
     status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
@@ -242,4 +242,4 @@ def without_names(text: str, names: re.Pattern[str] | None) -> str:
     """Return a reason with NAME, ADDRESS, HEX and N in place of names, addresses and numbers."""
     plain = names.sub("NAME", text) if names else text
     plain = _ADDRESSES_AND_NUMBERS.sub(lambda match: match.lastgroup or "", plain)
-    return " ".join(plain.split())[:_LONGEST]
+    return " ".join(plain.split())[:_LONGEST_REASON]

@@ -1,7 +1,7 @@
 """Writes the index: the rows of new bundles, in place of their old ones.
 
 All changed files are written before the first one replaces an old file, and on an error all old files come back
-(`replacing`).  The list of sources is replaced last.  If a run is killed, the index is whole, and the next run
+(`replacing`).  The list of sources is replaced last.  If a run is killed, the index stays consistent, and the next run
 reads the bundles again whose source is not in that list.
 """
 
@@ -19,7 +19,7 @@ from ha_report.files.destination import exchange
 from ha_report.fleet.bundle_analysis import AnalysedBundle
 from ha_report.fleet.bundle_sources import FoundBundle
 from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, IndexPartition, arrow_schema, require
-from ha_report.fleet.optional_packages import extra
+from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES, SourceRow
 
 Replace = Callable[[Path, Any], None]  # takes a file and its new table; without rows the file is removed
@@ -93,7 +93,7 @@ def _merged(path: Path, table: Any, replaced: Iterable[str]) -> Any:
     """Return the table of a file with the rows of `table` in place of those of the bundles `replaced`, sorted by bundle."""
     if not path.exists():
         return table
-    pa, compute = extra("pyarrow"), extra("pyarrow.compute")
+    pa, compute = import_optional("pyarrow"), import_optional("pyarrow.compute")
     old = _table_in(path)
     kept = old.filter(compute.invert(compute.is_in(old["bundle"], pa.array(sorted(replaced), pa.string()))))
     table = pa.concat_tables([kept.cast(table.schema), table])
@@ -103,15 +103,15 @@ def _merged(path: Path, table: Any, replaced: Iterable[str]) -> Any:
 
 def _table_in(path: Path, columns: list[str] | None = None) -> Any:
     try:
-        return extra("pyarrow.parquet").read_table(path, columns=columns, partitioning=None)
-    except (OSError, extra("pyarrow").ArrowInvalid) as problem:
+        return import_optional("pyarrow.parquet").read_table(path, columns=columns, partitioning=None)
+    except (OSError, import_optional("pyarrow").ArrowInvalid) as problem:
         raise UserError(
             f"{path} cannot be read: it is damaged.\nMake the index anew, into another folder."
         ) from problem
 
 
 def _table(rows: Iterable[NamedTuple], row_type: type[NamedTuple]) -> Any:
-    pa = extra("pyarrow")
+    pa = import_optional("pyarrow")
     schema = arrow_schema(row_type)
     columns = list(zip(*rows, strict=True)) or [()] * len(schema)
     arrays = [pa.array(map(_storable, column), field.type) for column, field in zip(columns, schema, strict=True)]
@@ -119,7 +119,7 @@ def _table(rows: Iterable[NamedTuple], row_type: type[NamedTuple]) -> Any:
 
 
 def _storable(value: Any) -> Any:
-    r"""Return a value that Parquet can hold: a byte of a log that is no UTF-8 becomes an escape such as \udcff."""
+    r"""Return a value that Parquet can hold: a byte of a log that is not UTF-8 becomes an escape such as \udcff."""
     if isinstance(value, str):
         return value if value.isascii() else value.encode("utf-8", "backslashreplace").decode()
     return [_storable(item) for item in value] if isinstance(value, tuple) else value
@@ -127,7 +127,7 @@ def _storable(value: Any) -> Any:
 
 @contextmanager
 def opened_for_writing(folder: Path) -> Iterator[Index]:
-    """Give the index in `folder`, made if it is not there; nobody else may write to it meanwhile."""
+    """Yield the index in `folder` with an exclusive lock, creating it if needed."""
     _prepare(folder)
     with (folder / MARKER).open(encoding="utf-8") as marker:
         try:
@@ -153,13 +153,13 @@ def _prepare(folder: Path) -> None:
 
 
 def _cannot_write(folder: Path, error: OSError) -> UserError:
-    reason = os.strerror(error.errno) if error.errno else error  # what Parquet's library words is longer than a line
+    reason = os.strerror(error.errno) if error.errno else error  # pyarrow's message is too long
     return UserError(f"{folder} could not be written: {reason}.\nWhat it holds is whole; make room, or choose another.")
 
 
 @contextmanager
 def replacing() -> Iterator[Replace]:
-    """Give a function that writes a new file; at the end all replace the old ones, or on an error none."""
+    """Yield a function that stages a new file; on exit all staged files replace the old ones, or none after an error."""
     drafts: dict[Path, Path] = {}
 
     def replace(path: Path, table: Any) -> None:
@@ -167,7 +167,7 @@ def replacing() -> Iterator[Replace]:
         path.parent.mkdir(parents=True, exist_ok=True)
         drafts[path].unlink(missing_ok=True)  # of a run that was killed
         if table.num_rows:
-            extra("pyarrow.parquet").write_table(table, drafts[path], compression="zstd")
+            import_optional("pyarrow.parquet").write_table(table, drafts[path], compression="zstd")
 
     try:
         yield replace

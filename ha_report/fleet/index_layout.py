@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ha_report.errors import UserError
-from ha_report.fleet.optional_packages import extra
+from ha_report.fleet.optional_packages import import_optional
 
 SCHEMA = "ha-report-fleet/1"
 MARKER = "ha-report-fleet.json"
@@ -34,7 +34,7 @@ class IndexPartition(NamedTuple):
 
 
 def folder_name(cluster: str) -> str:
-    """Return a cluster's name for a path; Hive's name for null begins with an underscore, so none may."""
+    """Escape a cluster's name for a path, including underscores, so that it cannot be Hive's name for null."""
     return quote(cluster, safe="").replace("_", "%5F")
 
 
@@ -52,7 +52,7 @@ def require(folder: Path) -> None:
 
 def arrow_schema(row_type: type[NamedTuple]) -> Any:
     """Return the Parquet schema for the annotations of a row."""
-    pa = extra("pyarrow")
+    pa = import_optional("pyarrow")
     known = {
         str: pa.string(),
         int: pa.int64(),

@@ -38,7 +38,7 @@ def remedy(what: str, requirements: Sequence[str]) -> str:
     packages = " ".join(map(shlex.quote, requirements))
     environment = Path(sys.prefix)
     python = shlex.quote(sys.executable)
-    if not _takes_packages(environment):
+    if not _can_add_packages(environment):
         return f"This package of ha-report cannot take {what}: install ha-report with pipx, uv or pip."
     if (environment / "pipx_metadata.json").is_file():  # pipx: src/pipx/pipx_metadata_file.py
         command = f"pipx inject {shlex.quote(environment.name)} {packages}"
@@ -49,14 +49,14 @@ def remedy(what: str, requirements: Sequence[str]) -> str:
     return f"Install {what}:\n{command}"
 
 
-def _takes_packages(environment: Path) -> bool:
-    """Return whether pip installed the program: the single file and the packages of distributions have their own folder."""
+def _can_add_packages(environment: Path) -> bool:
+    """Return whether this is a pip installation or a checkout, rather than the single file or a distribution's package."""
     folder = Path(__file__).parents[2]
     is_checkout = (folder / "pyproject.toml").is_file()
     return is_checkout or (folder.name.endswith("-packages") and folder.is_relative_to(environment))
 
 
-def extra(module: str) -> Any:
+def import_optional(module: str) -> Any:
     """Return a module of the extra `fleet`; raises MissingExtra when it is not installed."""
     try:
         return importlib.import_module(module)

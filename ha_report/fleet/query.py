@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
 from ha_report.fleet.index_layout import ROWS, column_types, require
-from ha_report.fleet.optional_packages import extra
+from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES
 
 QUERIES = Path(__file__).with_name("queries")
@@ -40,21 +40,21 @@ class QueryResult(NamedTuple):
 
 NO_FILTERS = Filters()
 # With a time in the filters, rows without a time are left out.
-_IN_TIME = (
+_TIME_FILTER = (
     "(getvariable('since') IS NULL OR {time} >= getvariable('since'))"
     " AND (getvariable('until') IS NULL OR {time} <= getvariable('until'))"
 )
-_OF_AGENT = "(getvariable('agent') IS NULL OR agent = getvariable('agent') OR split_part(agent, ':', -1) = getvariable('agent'))"
-_OF_OPERATION = "(getvariable('operation') IS NULL OR operation = getvariable('operation'))"
-_OF_CLUSTER = "(getvariable('cluster') IS NULL OR cluster GLOB getvariable('cluster'))"
+_AGENT_FILTER = "(getvariable('agent') IS NULL OR agent = getvariable('agent') OR split_part(agent, ':', -1) = getvariable('agent'))"
+_OPERATION_FILTER = "(getvariable('operation') IS NULL OR operation = getvariable('operation'))"
+_CLUSTER_FILTER = "(getvariable('cluster') IS NULL OR cluster GLOB getvariable('cluster'))"
 # By table: the name of the view with the filtered rows, and its condition.
 FILTERED = {
     "failed_operations": (
         "chosen_failures",
-        f"{_OF_CLUSTER} AND {_OF_AGENT} AND {_OF_OPERATION} AND {_IN_TIME.format(time='time')}",
+        f"{_CLUSTER_FILTER} AND {_AGENT_FILTER} AND {_OPERATION_FILTER} AND {_TIME_FILTER.format(time='time')}",
     ),
-    "findings": ("chosen_findings", f"{_OF_CLUSTER} AND {_OF_AGENT} AND {_IN_TIME.format(time='time')}"),
-    "bundles": ("chosen_bundles", f"{_OF_CLUSTER} AND {_IN_TIME.format(time='last_time')}"),
+    "findings": ("chosen_findings", f"{_CLUSTER_FILTER} AND {_AGENT_FILTER} AND {_TIME_FILTER.format(time='time')}"),
+    "bundles": ("chosen_bundles", f"{_CLUSTER_FILTER} AND {_TIME_FILTER.format(time='last_time')}"),
 }
 
 
@@ -78,12 +78,12 @@ def _ready_query(path: Path) -> ReadyQuery:
 
 @contextmanager
 def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> Iterator[Any]:
-    """Give a connection with a view for each table of an index, and views named chosen_* with the filtered rows.
+    """Yield a connection with a view for each table of an index, and views named chosen_* with the filtered rows.
 
     DuckDB searches the files of each view, so with `sql` there are only the views whose names are in it.
     """
     require(folder)
-    duckdb = extra("duckdb")
+    duckdb = import_optional("duckdb")
     connection = duckdb.connect(config={"autoinstall_known_extensions": "false", "autoload_known_extensions": "false"})
     try:
         connection.execute("SET TimeZone = 'UTC'")
@@ -94,7 +94,7 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
         for table in tables_in(sql):
             _create_views(connection, folder, table)
         # DuckDB compares these paths with the patterns of `_select` as text.
-        allowed = [str(folder.absolute()), _without_magic(str(folder.absolute()))]
+        allowed = [str(folder.absolute()), _glob_escaped(str(folder.absolute()))]
         connection.execute("SET allowed_directories = ?", [allowed])
         connection.execute("SET enable_external_access = false")
         connection.execute("SET lock_configuration = true")
@@ -109,10 +109,10 @@ def _create_views(connection: Any, folder: Path, table: str) -> None:
         if table in FILTERED:
             view, condition = FILTERED[table]
             connection.execute(f"CREATE VIEW {view} AS SELECT * FROM {table} WHERE {condition}")  # noqa: S608 - of constants of this module
-    except extra("duckdb").Error as problem:
-        said = str(problem).partition("\n")[0]
+    except import_optional("duckdb").Error as problem:
+        message = str(problem).partition("\n")[0]
         raise UserError(
-            f"{folder / table} cannot be read. DuckDB {extra('duckdb').__version__} says: {said}\n"
+            f"{folder / table} cannot be read. DuckDB {import_optional('duckdb').__version__} says: {message}\n"
             "If a file in it is damaged, make the index anew, into another folder."
         ) from problem
 
@@ -137,11 +137,11 @@ def _select(folder: Path, table: str) -> str:
         return f"SELECT {columns}, NULL::VARCHAR AS cluster, NULL::VARCHAR AS month WHERE false"
     times = [f'"{name}" AT TIME ZONE \'UTC\' AS "{name}"' for name, kind in types.items() if kind is datetime]
     replaced = f" REPLACE ({', '.join(times)})" if times else ""
-    files = _literal(f"{_without_magic(str(folder))}/{table}/*/*/{ROWS}")
+    files = _literal(f"{_glob_escaped(str(folder))}/{table}/*/*/{ROWS}")
     return f"SELECT *{replaced} FROM read_parquet({files}, hive_partitioning = true, hive_types_autocast = false)"  # noqa: S608 - the path is quoted
 
 
-def _without_magic(path: str) -> str:
+def _glob_escaped(path: str) -> str:
     """Return a pattern that matches only this path."""
     return "".join(f"[{letter}]" if letter in "*?[" else letter for letter in path)
 
@@ -152,7 +152,7 @@ def _literal(text: str) -> str:
 
 def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = None) -> QueryResult:
     """Return the result of a SELECT; raises UserError with DuckDB's message if it fails."""
-    duckdb = extra("duckdb")
+    duckdb = import_optional("duckdb")
     try:
         statements = connection.extract_statements(sql)
         kinds = {statement.type.name for statement in statements}
@@ -202,7 +202,7 @@ def plain(value: Any) -> Any:
 
 
 def bundle_named(connection: Any, given: str) -> tuple[str, Sequence[str]] | None:
-    """Return hash and features of the bundle with `given` as its hash, begin of its hash, source, or end of its source."""
+    """Return the hash and features of the bundle whose hash starts with `given`, or whose source ends with it."""
     found = connection.execute(
         "SELECT bundle, features, source FROM bundles"
         " WHERE starts_with(bundle, $given) OR source = $given OR ends_with(source, '/' || $given) ORDER BY bundle",

@@ -10,7 +10,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
-from ha_report.fleet.optional_packages import extra
+from ha_report.fleet.optional_packages import import_optional
 
 ARCHIVE = re.compile(r"\.(?:tar(?:\.(?:gz|bz2|xz|zst))?|tgz|tbz2?|txz|tzst)$", re.IGNORECASE)
 # Names that only the top folder of a bundle has.
@@ -22,8 +22,8 @@ NODE_FILES = re.compile(
     r"(?:ha-log|ha-debug|pacemaker\.log|corosync\.log|messages|syslog|journal|cluster-log|cib\.(?:xml|txt)|crm_mon"
     r"|crm_configure|pcs[_-]|sysinfo|corosync\.conf|ha\.cf)"
 )
-# Keys that file systems use for what changes with a file.
-CHANGED = ("ETag", "etag", "mtime", "LastModified", "last_modified", "updated", "md5Hash", "created")
+# The metadata keys by which the various file systems show that a file has changed.
+CHANGE_KEYS = ("ETag", "etag", "mtime", "LastModified", "last_modified", "updated", "md5Hash", "created")
 
 
 class RemoteBundle(NamedTuple):
@@ -41,17 +41,17 @@ class _RemoteFile(NamedTuple):
 
 def bundles(url: str) -> list[RemoteBundle]:
     """Return the bundles at a URL, which may be a pattern."""
-    system, path = _system(url)
+    filesystem, path = _filesystem_of(url)
     try:
-        paths = sorted(system.glob(path)) if re.search(r"[*\[]", path) else [path]
+        paths = sorted(filesystem.glob(path)) if re.search(r"[*\[]", path) else [path]
         found: list[RemoteBundle] = []
         for top in paths:
-            if not system.isdir(top):
-                found.append(_remote_bundle(system, url, top, [_RemoteFile(top, system.info(top))]))
+            if not filesystem.isdir(top):
+                found.append(_remote_bundle(filesystem, url, top, [_RemoteFile(top, filesystem.info(top))]))
                 continue
-            listed = [_RemoteFile(name, info) for name, info in sorted(system.find(top, detail=True).items())]
+            listed = [_RemoteFile(name, info) for name, info in sorted(filesystem.find(top, detail=True).items())]
             for root, files in _by_bundle(top, listed).items():
-                found.append(_remote_bundle(system, url, root, files))
+                found.append(_remote_bundle(filesystem, url, root, files))
     except Exception as problem:  # each file system raises errors of its library: botocore, paramiko, aiohttp, ...
         raise _cannot_be_read(url, problem) from problem
     return found
@@ -61,7 +61,7 @@ def _by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile
     """Return the files of each bundle, which is an archive or the outermost folder that looks like a bundle."""
     roots: set[PurePosixPath] = set()
     for file in files:
-        parents = _below(top, file.path).parts
+        parents = _relative_to(top, file.path).parts
         for depth, part in enumerate(parents):
             if BUNDLE_FILES.match(part):
                 roots.add(PurePosixPath(*parents[:depth]))
@@ -71,7 +71,7 @@ def _by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile
                 break
     grouped: dict[str, list[_RemoteFile]] = defaultdict(list)
     for file in files:
-        path = _below(top, file.path)
+        path = _relative_to(top, file.path)
         above = [folder for folder in reversed(path.parents) if folder in roots]
         if above:
             # As text, since a path object would join the two slashes of https://.
@@ -81,19 +81,19 @@ def _by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile
     return dict(grouped)
 
 
-def _remote_bundle(system: Any, url: str, root: str, files: list[_RemoteFile]) -> RemoteBundle:
+def _remote_bundle(filesystem: Any, url: str, root: str, files: list[_RemoteFile]) -> RemoteBundle:
     digest, shows_changes, size = hashlib.blake2b(digest_size=16), True, 0
     for file in files:
-        changes = [f"{key}={file.info[key]}" for key in CHANGED if file.info.get(key)]
+        changes = [f"{key}={file.info[key]}" for key in CHANGE_KEYS if file.info.get(key)]
         shows_changes = shows_changes and bool(changes)
         digest.update(f"{file.path}\0{file.info.get('size')}\0{changes}\0".encode())
         size += file.info.get("size") or 0
     # Of a chain ("zip://a::s3://b") only the first part is replaced; the rest locates the archive.
     chain = url.partition("::")[2]
-    whole = system.unstrip_protocol(root) + (f"::{chain}" if chain else "")
-    same = root == system._strip_protocol(url)  # noqa: SLF001 - fsspec has no public method for it
+    full_url = filesystem.unstrip_protocol(root) + (f"::{chain}" if chain else "")
+    same = root == filesystem._strip_protocol(url)  # noqa: SLF001 - fsspec has no public method for it
     return RemoteBundle(
-        url if same else _with_login(url, whole), digest.hexdigest() if shows_changes else None, size or None
+        url if same else _with_login(url, full_url), digest.hexdigest() if shows_changes else None, size or None
     )
 
 
@@ -110,36 +110,36 @@ def _with_login(given: str, found: str) -> str:
 
 def copy_bundle(url: str, folder: Path) -> Path:
     """Return the path of a copy of a bundle in `folder`."""
-    system, path = _system(url)
-    if not system.isdir(path):
+    filesystem, path = _filesystem_of(url)
+    if not filesystem.isdir(path):
         copy = folder / (PurePosixPath(path).name or "bundle")
-        system.get_file(path, str(copy))
+        filesystem.get_file(path, str(copy))
         return copy
     top = folder / (PurePosixPath(path).name or "bundle")
-    for name in system.find(path):
-        copy = top / _below(path, name)
+    for name in filesystem.find(path):
+        copy = top / _relative_to(path, name)
         copy.parent.mkdir(parents=True, exist_ok=True)
-        system.get_file(name, str(copy))
+        filesystem.get_file(name, str(copy))
     return top
 
 
-def _below(top: str, path: str) -> PurePosixPath:
+def _relative_to(top: str, path: str) -> PurePosixPath:
     """Return a path relative to `top`; of a path that leads out of it, only the file name."""
     relative = PurePosixPath(path.removeprefix(top).lstrip("/"))
     return PurePosixPath(relative.name) if relative.is_absolute() or ".." in relative.parts else relative
 
 
-def _system(url: str) -> tuple[Any, str]:
-    fsspec = extra("fsspec.core")
+def _filesystem_of(url: str) -> tuple[Any, str]:
+    fsspec = import_optional("fsspec.core")
     try:
-        system, path = fsspec.url_to_fs(url)
+        filesystem, path = fsspec.url_to_fs(url)
     except (ImportError, ValueError) as problem:
         raise UserError(
             f"{without_login(url.partition('?')[0])}: {problem}.\nInstall what fsspec needs for this kind of URL."
         ) from problem
     except Exception as problem:  # as above, such as a refused login
         raise _cannot_be_read(url, problem) from problem
-    return system, path
+    return filesystem, path
 
 
 def _cannot_be_read(url: str, problem: Exception) -> UserError:

@@ -1,4 +1,4 @@
-"""Writes the page over all clusters of an index, with reports on the worst clusters in subfolders."""
+"""Writes the fleet report: an overview page, and reports on the worst clusters in subfolders."""
 
 import json
 import re
@@ -23,7 +23,7 @@ MARKER = "fleet.json"
 def write_fleet_report(
     index: Path, dest: Path, filters: Filters, *, reports: int, force: bool, version: str, say: Callable[[str], None]
 ) -> Path:
-    """Return the path of the page, once all is in `dest`, a folder that is new, empty, or such a report.
+    """Write the report to `dest`, which must be new, empty or an earlier fleet report; return the page's path.
 
     Raises DestinationInTheWay before anything is written.
     """

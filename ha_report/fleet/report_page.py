@@ -1,4 +1,4 @@
-"""The page over all clusters of an index: its data, the HTML, and fleet.json."""
+"""The overview page of a fleet report: its data, its HTML, and fleet.json."""
 
 import json
 from collections import Counter
@@ -43,7 +43,7 @@ SELECT rule, symptom, list_sort(list(DISTINCT cluster)) AS names
 FROM chosen_findings WHERE severity = 'error' GROUP BY rule, symptom
 """
 LONGEST_NODES = 24  # characters of a list of nodes that needs no shortening
-LONGEST_NAME = 48  # the same of a name that somebody chose
+LONGEST_NAME = 48  # likewise for a configured cluster name
 
 
 class WorstCluster(NamedTuple):
@@ -174,7 +174,7 @@ def as_json(page: FleetPage, version: str) -> str:
 
 
 def short_names(labels: Iterable[str]) -> dict[str, str]:
-    """Return for each label the shortest form that no other cluster has, too; a list of nodes can be long."""
+    """Return the shortest unambiguous form of each cluster label."""
     forms = {label: list(dict.fromkeys(_forms(label))) for label in labels}
     counts = Counter(form for candidates in forms.values() for form in candidates)
     return {

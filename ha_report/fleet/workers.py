@@ -17,14 +17,14 @@ from ha_report import __version__
 from ha_report.errors import UserError
 from ha_report.files.destination import temporary_folder
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse, failed_bundle
-from ha_report.fleet.optional_packages import extra
+from ha_report.fleet.optional_packages import import_optional
 
 TASKS_PER_THREAD = 4  # submitted at a time, so that no worker waits for the next task
 MOST_BUNDLES = 8  # in a task
 TASK_S = 1.0  # longest time of a task with several bundles, so that all workers end at about the same time
-COUNT_AGAIN = 50  # tasks between two counts of the workers
-PATIENCE_S = 30  # for a scheduler, and for its first worker
-LIGHT = {
+RECOUNT_INTERVAL = 50  # tasks between two counts of the workers
+CONNECT_TIMEOUT_S = 30  # for a scheduler, and for its first worker
+LOW_OVERHEAD_CONFIG = {
     # The profiler takes a hundred samples a second and keeps them for an hour: 100 MB for each worker.
     "distributed.worker.profile.enabled": False,
     # Each process monitors itself up to fifty times a second, and each time waits for the thread that analyses.
@@ -59,11 +59,13 @@ def _few_at_a_time(client: Any, waiting: Iterator[Task], suspects: list[Task]) -
             yield future
 
     began, done, threads = time.monotonic(), 0, _threads(client)
-    under_way = extra("distributed").as_completed(list(submit(TASKS_PER_THREAD * threads, 1)), raise_errors=False)
+    under_way = import_optional("distributed").as_completed(
+        list(submit(TASKS_PER_THREAD * threads, 1)), raise_errors=False
+    )
     for number, future in enumerate(under_way, 1):
         batch = batches.pop(future.key)
         done += len(batch)
-        if number % COUNT_AGAIN == 0:
+        if number % RECOUNT_INTERVAL == 0:
             threads = _threads(client)
         size = batch_size(done, (time.monotonic() - began) * threads)
         for following in submit(
@@ -78,10 +80,10 @@ def _few_at_a_time(client: Any, waiting: Iterator[Task], suspects: list[Task]) -
 
 
 def _one_by_one(client: Any, suspects: Iterable[Task]) -> Iterator[AnalysedBundle]:
-    """Yield the results of tasks with which workers died; run one at a time, the one that kills a worker is certain."""
+    """Rerun the tasks whose workers died, one at a time, to identify the one that kills its worker."""
     for task in suspects:
         future = _submit(client, [task])
-        extra("distributed").wait(future)
+        import_optional("distributed").wait(future)
         if _killed(future):
             yield failed_bundle(task, "every worker that read it died; it may need more memory than a worker has")
         else:
@@ -94,10 +96,10 @@ def batch_size(done: int, thread_s: float) -> int:
 
 
 def _submit(client: Any, batch: list[Task]) -> Any:
-    return client.submit(_each, analyse, batch, pure=False)
+    return client.submit(_run_batch, analyse, batch, pure=False)
 
 
-def _each(function: Callable[[Task], AnalysedBundle], batch: list[Task]) -> list[AnalysedBundle]:
+def _run_batch(function: Callable[[Task], AnalysedBundle], batch: list[Task]) -> list[AnalysedBundle]:
     return [function(task) for task in batch]
 
 
@@ -111,16 +113,16 @@ def _killed(future: Any) -> bool:
 
 def _results(future: Any, batch: list[Task]) -> list[AnalysedBundle]:
     if future.status == "finished":
-        made: list[AnalysedBundle] = future.result()
-        return made
+        results: list[AnalysedBundle] = future.result()
+        return results
     problem = future.exception()
     return [failed_bundle(task, f"{type(problem).__name__}: {problem}") for task in batch]
 
 
 @contextmanager
 def _client(address: str | None, processes: int | None) -> Iterator[Any]:
-    """Give a client of the scheduler at `address`, or of workers that live as long as the context."""
-    distributed = extra("distributed")
+    """Yield a client of the scheduler at `address`, or of workers that live as long as the context."""
+    distributed = import_optional("distributed")
     for name in ("distributed", "distributed.client"):
         logging.getLogger(name).setLevel(logging.CRITICAL)  # the index reports workers that died
     if address is not None:
@@ -129,15 +131,15 @@ def _client(address: str | None, processes: int | None) -> Iterator[Any]:
             yield client
         return
     with (
-        extra("dask").config.set(LIGHT),
+        import_optional("dask").config.set(LOW_OVERHEAD_CONFIG),
         temporary_folder("ha-report-fleet-") as folder,
-        _own_workers(distributed, processes or os.cpu_count() or 1, str(folder)) as cluster,
+        _local_cluster(distributed, processes or os.cpu_count() or 1, str(folder)) as cluster,
         distributed.Client(cluster) as client,
     ):
         yield client
 
 
-def _own_workers(distributed: Any, processes: int, folder: str) -> Any:
+def _local_cluster(distributed: Any, processes: int, folder: str) -> Any:
     try:
         return distributed.LocalCluster(
             n_workers=processes,
@@ -154,7 +156,7 @@ def _own_workers(distributed: Any, processes: int, folder: str) -> Any:
 
 def _connected(distributed: Any, address: str) -> Any:
     try:
-        return distributed.Client(address, timeout=PATIENCE_S)
+        return distributed.Client(address, timeout=CONNECT_TIMEOUT_S)
     except (OSError, ValueError) as problem:
         raise UserError(
             f"no Dask scheduler answers at {address}: {problem}.\nGive its address, such as tcp://host:8786."
@@ -164,7 +166,7 @@ def _connected(distributed: Any, address: str) -> Any:
 def _require_workers(client: Any, address: str) -> None:
     """Raise UserError unless there are workers, and all have this version of ha-report."""
     try:
-        client.wait_for_workers(1, timeout=PATIENCE_S)
+        client.wait_for_workers(1, timeout=CONNECT_TIMEOUT_S)
     except TimeoutError as problem:
         raise UserError(f"{address} has no worker.\nStart one: dask worker {address}") from problem
     try:

@@ -1,4 +1,4 @@
-"""Finds the CIB of a moment: an input of the scheduler for each of its decisions, and the state when the files were gathered."""
+"""Finds and evaluates the CIB for a given time: a scheduler input, or the CIB that was collected."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ha_report.incident.incident import per_incident
 from ha_report.incident.model.core import Source
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, Situation
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
@@ -33,15 +33,15 @@ class StateFile(NamedTuple):
     root: Element
 
 
-class Evaluated(NamedTuple):
-    """What a file says of one moment."""
+class EvaluatedCib(NamedTuple):
+    """A CIB file with the scheduler's result for it."""
 
     file: str
     time_us: int | None
-    situation: Situation
+    situation: SchedulerResult
 
     def explainer(self) -> Explainer:
-        """Return what tells why each resource may run on a node or not."""
+        """Return an explainer for the placement in this CIB."""
         from ha_report.placement.reasons.explain import Explainer  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
         return Explainer(self.situation)
@@ -65,7 +65,7 @@ def _number(file: str) -> int:
 
 
 def latest_state(incident: Incident) -> StateFile | None:
-    """Return the newest CIB with the state of nodes: that of the gathering, else the scheduler's last input."""
+    """Return the newest CIB with a status section: a collected one, or else the scheduler's last input."""
     gathered = [state for state in _gathered(incident) if _has_state(state.root)]
     if gathered:
         return max(gathered, key=lambda state: _version(state.root))
@@ -105,27 +105,29 @@ def _version(root: Element) -> tuple[int, ...]:
     return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION)
 
 
-def evaluated(incident: Incident, state: StateFile) -> Evaluated:
+def evaluated(incident: Incident, state: StateFile) -> EvaluatedCib:
     """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
-    from ha_report.placement.schedule import evaluate, situation_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
+    from ha_report.placement.schedule import evaluate, scheduler_result  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    return Evaluated(state.file, state.time_us, situation_of(*evaluate(state.root, time_of(incident, state))))
+    return EvaluatedCib(state.file, state.time_us, scheduler_result(*evaluate(state.root, time_of(incident, state))))
 
 
 def time_of(incident: Incident, state: StateFile) -> datetime | None:
     """Return the time of a CIB, or the last time in the files; rules on the time of day go by local time."""
-    time_us = state.time_us or max([incident.window_us[1] or 0, *(each.time_us or 0 for each in incident.snapshots)])
+    time_us = state.time_us or max(
+        [incident.window_us[1] or 0, *(snapshot.time_us or 0 for snapshot in incident.snapshots)]
+    )
     return instant(time_us).astimezone(incident.zone) if time_us else None
 
 
 @per_incident
-def latest(incident: Incident) -> Evaluated | None:
+def latest(incident: Incident) -> EvaluatedCib | None:
     """Return the evaluation of the newest state; None if no file has one."""
     state = latest_state(incident)
     return evaluated(incident, state) if state is not None else None
 
 
-class Scheduled(NamedTuple):
+class LatestCib(NamedTuple):
     """The latest CIB as the scheduler reads it."""
 
     file: str
@@ -138,15 +140,15 @@ class Scheduled(NamedTuple):
 
 
 @per_incident
-def scheduled(incident: Incident) -> Scheduled | None:
+def scheduled(incident: Incident) -> LatestCib | None:
     """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
     if state := latest(incident):
-        return Scheduled(state.file, state.situation.moment, has_state=True)
+        return LatestCib(state.file, state.situation.moment, has_state=True)
     for file, read in reversed(incident.cibs.items()):
         if (root := read()) is not None:
             from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-            return Scheduled(file, evaluate(root)[0], has_state=False)
+            return LatestCib(file, evaluate(root)[0], has_state=False)
     return None
 
 

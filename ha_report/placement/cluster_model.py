@@ -31,12 +31,12 @@ class ClusterModel:
     histories: dict[tuple[str, str], Element] = field(default_factory=dict)  # lrm_resource by node and id
 
     def node(self, name: str | None) -> Node | None:
-        """Return the node with a name, whatever the case of letters."""
+        """Return the node with a name, ignoring case."""
         lower = (name or "").lower()
         return next((node for node in self.nodes if node.name.lower() == lower), None) if lower else None
 
     def resource(self, name: str | None) -> Resource | None:
-        """Return the resource with an id, also with the id under which a node's history has it."""
+        """Return the resource whose id or history id is `name`."""
         return self.by_id.get(name or "") or self.by_history_id.get(name or "")
 
     def set_place_of_all(self, resource: Resource, score: int) -> None:

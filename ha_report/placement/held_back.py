@@ -1,23 +1,23 @@
-"""Tells apart, without a look at each node, the resources that something holds back from those that simply run."""
+"""Quickly finds the resources that are stopped or banned from a node, without working out the reasons."""
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.placement.assignment.assign import is_worn_out
+from ha_report.placement.assignment.assign import is_banned_by_fail_count
 from ha_report.placement.cib.values import INFINITY, is_true
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Resource, ResourceKind, holders
-from ha_report.placement.reasons.reason import shown_name
+from ha_report.placement.model import Resource, ResourceKind, with_ancestors
+from ha_report.placement.reasons.reason import configured_id
 from ha_report.placement.reasons.settings import setting_reasons
 
 _FOR_ALL_RESOURCES = ("stop-all", "maintenance-mode", "no-fence-device")
 
 
-def instances_by_name(moment: ClusterModel) -> dict[str, list[Resource]]:
+def instances_by_name(cluster: ClusterModel) -> dict[str, list[Resource]]:
     """Return the configured primitives and bundles by name, each with its instances."""
     found: dict[str, list[Resource]] = {}
-    for resource in _running_parts(moment.resources):
+    for resource in _running_parts(cluster.resources):
         if not resource.removed and not is_true(resource.meta.get("internal_rsc")):
-            found.setdefault(shown_name(resource), []).append(resource)
+            found.setdefault(configured_id(resource), []).append(resource)
     return found
 
 
@@ -29,20 +29,20 @@ def _running_parts(resources: Iterable[Resource]) -> Iterator[Resource]:
             yield resource
 
 
-def is_held_back(moment: ClusterModel, instances: Iterable[Resource]) -> bool:
+def is_held_back(cluster: ClusterModel, instances: Iterable[Resource]) -> bool:
     """Return whether a resource runs nowhere, or is kept from a node by its settings, constraints or failures."""
     parts = [part for instance in instances for part in instance.walk() if part.kind == ResourceKind.PRIMITIVE]
     runs = any(node.online and not node.unclean for part in parts for node in part.active_on)
-    return not runs or any(_is_restricted(moment, part) for part in parts)
+    return not runs or any(_is_restricted(cluster, part) for part in parts)
 
 
-def _is_restricted(moment: ClusterModel, resource: Resource) -> bool:
+def _is_restricted(cluster: ClusterModel, resource: Resource) -> bool:
     return (
         bool(resource.bans)
         or resource.lock_node is not None
-        or any(reason.kind not in _FOR_ALL_RESOURCES for reason in setting_reasons(moment, resource))
-        or any(_bans_nodes(holder) for holder in holders(resource))
-        or _failed_too_often(moment, resource)
+        or any(reason.kind not in _FOR_ALL_RESOURCES for reason in setting_reasons(cluster, resource))
+        or any(_bans_nodes(ancestor) for ancestor in with_ancestors(resource))
+        or _failed_too_often(cluster, resource)
     )
 
 
@@ -53,6 +53,6 @@ def _bans_nodes(resource: Resource) -> bool:
     )
 
 
-def _failed_too_often(moment: ClusterModel, resource: Resource) -> bool:
-    failed = (node for node in moment.nodes if any(name.startswith("fail-count") for name in node.attributes))
-    return any(is_worn_out(moment, resource, node) for node in failed)
+def _failed_too_often(cluster: ClusterModel, resource: Resource) -> bool:
+    failed = (node for node in cluster.nodes if any(name.startswith("fail-count") for name in node.attributes))
+    return any(is_banned_by_fail_count(cluster, resource, node) for node in failed)

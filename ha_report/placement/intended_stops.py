@@ -17,12 +17,12 @@ from ha_report.placement.cib_at_time import latest
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, roots_of_reason
 
 NO_OWNER = ("0", "-1")
-_NEVER_THERE = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
+_PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
 _MOST_RESOURCES = 100  # each takes a walk through all others
 
 
 def present_state(incident: Incident) -> ServiceState:
-    """Return the state of all services, in which those that are stopped as configured are no outages."""
+    """Return the state of all services, in which those that are stopped as configured are not outages."""
     return service_state(incident, frozenset(stopped_as_configured(incident)))
 
 
@@ -32,8 +32,8 @@ def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     state = latest(incident) if impaired_resources(incident) else None
     if state is None:
         return {}
-    moment = state.situation.moment
-    if not (any(each.rule for each in moment.locations) or any(each.tickets for each in moment.by_id.values())):
+    cluster = state.situation.moment
+    if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
         return {}
     explainer, unpromoted, found = state.explainer(), promoted_nowhere(incident), {}
     for name in sorted(impaired_resources(incident))[:_MOST_RESOURCES]:
@@ -50,7 +50,7 @@ def _intended_reason(incident: Incident, name: str, answers: list[PlacementAnswe
     for answer in answers:
         intended = next((reason for reason in answer.reasons if _is_intended(incident, name, reason)), None)
         roots = (root for reason in answer.reasons for root in roots_of_reason(reason))
-        is_excluded = any(root.kind in _NEVER_THERE or root.kind.startswith("node-") for root in roots)
+        is_excluded = any(root.kind in _PERMANENT_EXCLUSIONS or root.kind.startswith("node-") for root in roots)
         if intended is None and (not is_excluded or _is_scheduled_for(answer, answers)):
             return None
         found = found or intended
@@ -58,10 +58,10 @@ def _intended_reason(incident: Incident, name: str, answers: list[PlacementAnswe
 
 
 def _is_scheduled_for(answer: PlacementAnswer, answers: list[PlacementAnswer]) -> bool:
-    """Say whether a schedule bans the other nodes, and only its own state keeps the resource from this one."""
-    own = {root.kind for reason in answer.reasons for root in roots_of_reason(reason)}
+    """Return whether a schedule bans some node, while nothing excludes the node of `answer` permanently."""
+    kinds_here = {root.kind for reason in answer.reasons for root in roots_of_reason(reason)}
     kinds = {root.kind for other in answers for reason in other.reasons for root in roots_of_reason(reason)}
-    return "schedule" in kinds and own.isdisjoint(_NEVER_THERE)
+    return "schedule" in kinds and kinds_here.isdisjoint(_PERMANENT_EXCLUSIONS)
 
 
 def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
@@ -72,7 +72,7 @@ def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
 
 
 def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
-    """Say whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
+    """Return whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
     runs = of_resource(incident, name, FactKind.RAN)
     if any(down.lasts and down.how == "failure" for down in of_resource(incident, name, FactKind.DOWN)):
         return True
@@ -82,7 +82,7 @@ def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
 
 
 def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
-    """Say whether booth has given a ticket to another site in good order, or else this site never had it."""
+    """Return whether booth handed a ticket to another site without an error, or this site never had it."""
     state = latest(incident)
     recorded = state.situation.moment.tickets.get(ticket) if state else None
     if recorded is None or is_true(recorded.get("granted")):  # unknown to the cluster, or in standby
@@ -93,7 +93,7 @@ def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
 
 
 def _was_lost(incident: Incident, ticket: str) -> bool:
-    """Say whether this site held a ticket until booth reported an error, or somebody revoked it behind booth's back."""
+    """Return whether this site held a ticket until booth reported an error, or until somebody ran crm_ticket."""
     held = [fact for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket]
     changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]
     if changes and changes[-1].user and "crm_ticket" in (changes[-1].command or ""):

@@ -1,6 +1,6 @@
-"""Nodes, resources and constraints of one moment, as the scheduler weighs them.
+"""The scheduler's model of nodes, resources and constraints.
 
-Words are those of Pacemaker's documentation.  Source of the semantics: Pacemaker's include/crm/common/scheduler*.h.
+The terms are those of Pacemaker's documentation.  Source of the semantics: Pacemaker's include/crm/common/scheduler*.h.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.placement.cib.values import INFINITY, added
+from ha_report.placement.cib.values import INFINITY, score_sum
 
 if TYPE_CHECKING:
     from ha_report.incident.cluster_config.cib_tree import Element
@@ -27,7 +27,7 @@ class Role(IntEnum):
 
 
 class Probes(IntEnum):
-    """Where a resource may be looked for (resource-discovery)."""
+    """The values of resource-discovery."""
 
     ALWAYS = 0
     NEVER = 1
@@ -70,16 +70,16 @@ class Node:
     attributes: dict[str, str] = field(default_factory=dict)
     capacity: dict[str, int] = field(default_factory=dict)
     connection: Resource | None = None  # of a remote node
-    assigned: int = 0  # resources that go to it
-    key: str = field(init=False)  # its name without the case of letters
+    assigned: int = 0  # the number of resources assigned to it
+    key: str = field(init=False)  # its name in lower case
 
     def __post_init__(self) -> None:
-        """Derive the key by which places are compared."""
+        """Derive the key by which node names are compared."""
         self.key = self.name.lower()
 
     @property
     def launcher(self) -> Resource | None:
-        """The resource of the cluster inside which it runs."""
+        """The virtual machine or container resource of a guest node."""
         return self.connection.launcher if self.is_remote and self.connection is not None else None
 
     @property
@@ -89,12 +89,12 @@ class Node:
 
     @property
     def host(self) -> Node | None:
-        """The node to which a bundle's container goes, if this is its inside; else the node itself."""
+        """For a bundle node, the node to which its container is assigned; otherwise the node itself."""
         return self.launcher.assigned_to if self.launcher is not None and self.is_in_bundle else self
 
     @property
     def is_in_bundle(self) -> bool:
-        """Whether it is the inside of a bundle's container."""
+        """Whether it is the guest node of a bundle's container."""
         return self.is_guest and self.connection is not None and self.connection.is_bundled
 
     @property
@@ -104,12 +104,12 @@ class Node:
 
 
 class NodeScore:
-    """A node as one resource sees it."""
+    """The score of one node for one resource."""
 
     __slots__ = ("count", "node", "probes", "score")
 
     def __init__(self, node: Node, score: int, probes: Probes = Probes.ALWAYS, count: int = 0) -> None:
-        """Start with the score that the node has for all resources, or with another one."""
+        """Create the score of `node`; `count` is the number of instances assigned to it."""
         self.node = node
         self.score = score
         self.probes = probes
@@ -125,17 +125,17 @@ class NodeScore:
         return self.score >= 0 and self.node.is_available
 
 
-Places = dict[str, NodeScore]
+NodeScores = dict[str, NodeScore]
 
 
-def copied(places: Places) -> Places:
-    """Return copies of the places."""
-    return {name: place.copy() for name, place in places.items()}
+def copy_scores(node_scores: NodeScores) -> NodeScores:
+    """Return a deep copy of a resource's node scores."""
+    return {name: node_score.copy() for name, node_score in node_scores.items()}
 
 
-def any_open(places: Places) -> bool:
-    """Return whether there is a place where the resource may run."""
-    return any(place.is_open for place in places.values())
+def any_node_allowed(node_scores: NodeScores) -> bool:
+    """Return whether the scores allow the resource on any available node."""
+    return any(node_score.is_open for node_score in node_scores.values())
 
 
 @dataclass(eq=False, repr=False, slots=True)
@@ -177,7 +177,7 @@ class Resource:
         self.active_on: list[Node] = []
         self.assigned_to: Node | None = None
         self.assigned_score = 0  # that of the node when it was chosen
-        self.places: Places = {}
+        self.places: NodeScores = {}
         self.probed_on: set[str] = set()
         self.history_id: str | None = None
         self.pending_action: str | None = None
@@ -196,7 +196,7 @@ class Resource:
         self.instance_max = self.node_max = 1
         self.promoted_max = self.promoted_node_max = 0
         self.created = 0
-        self.template: Element | None = None  # what a clone holds
+        self.template: Element | None = None  # the primitive or group that is cloned
         self.promotion_sorted = False
         self.replicas: list[Replica] = []
         self.child: Resource | None = None  # what runs in a bundle
@@ -206,7 +206,7 @@ class Resource:
         return f"<{self.kind.name.lower()} {self.id}>"
 
     def run_inside(self, launcher: Resource) -> None:
-        """Note what this resource runs inside, unless that runs inside this one."""
+        """Set the resource's launcher (its `container` meta attribute), unless that would create a cycle."""
         outer: Resource | None = launcher
         while outer is not None and outer is not self:
             outer = outer.launcher
@@ -215,14 +215,14 @@ class Resource:
             launcher.launched.append(self)
 
     def walk(self) -> Iterator[Resource]:
-        """Yield this resource and all in it."""
+        """Yield this resource and all its descendants."""
         yield self
         for inner in self.children:
             yield from inner.walk()
 
     @property
     def top(self) -> Resource:
-        """The outermost resource that holds this one; what runs in a bundle ends below the bundle."""
+        """The topmost ancestor that is not a bundle; the resource itself if there is none."""
         found = self
         while found.parent is not None and found.parent.kind != ResourceKind.BUNDLE:
             found = found.parent
@@ -230,12 +230,12 @@ class Resource:
 
     @property
     def outermost(self) -> Resource:
-        """The outermost resource that holds this one, also a bundle."""
+        """The topmost ancestor, which may be a bundle; the resource itself if it has no parent."""
         return self if self.parent is None else self.parent.outermost
 
     @property
     def inside(self) -> Resource:
-        """What runs inside a bundle's container; of another resource, itself."""
+        """For a bundle's container, the resource that runs in it; otherwise the resource itself."""
         replicas = self.outermost.replicas if self.is_container else ()
         return next((replica.child for replica in replicas if replica.container is self and replica.child), self)
 
@@ -251,7 +251,7 @@ class Resource:
 
     @property
     def current_node(self) -> Node | None:
-        """The node on which it runs; of several the one where it stays."""
+        """The node on which it is active; if there are several, a migration's source is preferred."""
         found: Node | None = None
         if self.migration_source is not None and self.migration_source in self.active_on:
             return self.migration_source
@@ -262,41 +262,43 @@ class Resource:
         return found
 
     def nodes(self, *, current: bool = False) -> list[Node]:
-        """Return the nodes to which it and all in it go, or on which they are."""
+        """Return the nodes to which its primitives are assigned; with `current`, those on which they are active."""
         if not self.children:
-            return list(self.active_on) if current else [self.assigned_to] if self.assigned_to is not None else []
+            if current:
+                return list(self.active_on)
+            return [self.assigned_to] if self.assigned_to is not None else []
         found: list[Node] = []
         for inner in self.children:
             found += [node for node in inner.nodes(current=current) if node not in found]
         return found
 
     def only_node(self, *, current: bool = False) -> Node | None:
-        """Return the node to which all of it goes, or on which it is; None for none or several."""
+        """Return the single node of `nodes()`; None if there are none or several."""
         nodes = self.nodes(current=current)
         return nodes[0] if len(nodes) == 1 else None
 
     def role_of_all(self, *, current: bool = False) -> Role:
-        """Return the highest role of it and all in it."""
+        """Return the highest next role of its primitives; with `current`, their highest current role."""
         if not self.children:
             return self.role if current else self.next_role
         return max(inner.role_of_all(current=current) for inner in self.children)
 
     def any(self, flag: str) -> bool:
-        """Return whether it or anything in it has a flag, such as `blocked`."""
+        """Return whether the resource or a descendant has a flag, such as `blocked`."""
         return any(getattr(part, flag) for part in self.walk())
 
     def add_score(self, node: Node, score: int) -> None:
-        """Add to the score of a node, for all that this resource holds, too."""
+        """Add to a node's score for this resource and all its descendants."""
         for inner in self.children:
             inner.add_score(node, score)
-        place = self.places.get(node.id)
-        if place is None:
-            place = self.places[node.id] = NodeScore(node, node.score, node.probes)
-        place.score = added(place.score, score)
+        node_score = self.places.get(node.id)
+        if node_score is None:
+            node_score = self.places[node.id] = NodeScore(node, node.score, node.probes)
+        node_score.score = score_sum(node_score.score, score)
 
 
-def holders(resource: Resource) -> list[Resource]:
-    """Return a resource and what holds it: group, clone, bundle."""
+def with_ancestors(resource: Resource) -> list[Resource]:
+    """Return a resource, followed by its group, clone and bundle."""
     found = [resource]
     while found[-1].parent is not None:
         found.append(found[-1].parent)
@@ -315,7 +317,7 @@ class Ban(NamedTuple):
 
 @dataclass(eq=False, repr=False, slots=True)
 class Colocation:
-    """A dependent resource that goes where a primary one is, or never there."""
+    """A colocation of a dependent resource with a primary; a negative score keeps them apart."""
 
     id: str
     score: int
@@ -323,8 +325,8 @@ class Colocation:
     primary: Resource
     dependent_role: Role
     primary_role: Role
-    attribute: str  # of nodes that count as the same place: #uname is the node itself
-    influence: bool  # whether the dependent resource has a say in where the primary one goes
+    attribute: str  # node-attribute: nodes with the same value count as one; #uname by default
+    influence: bool  # whether the dependent resource influences the placement of the primary
     explicit: bool  # configured, and not implied by a group or container
     line: int | None
 

@@ -17,12 +17,12 @@ from ha_report.incident.wording.statements import Statement, began
 from ha_report.placement.cib_at_time import evaluated, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
-from ha_report.placement.reasons.reason import NodeVerdict, Reason, Situation
+from ha_report.placement.reasons.reason import NodeVerdict, Reason, SchedulerResult
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_ENDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing
-_MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
+_NODE_UNAVAILABLE_KINDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing
+_MAX_INPUTS = 200  # only the latest scheduler inputs are evaluated
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
 _ROLES = when_used(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
@@ -39,7 +39,7 @@ class Move(NamedTuple):
 
 
 def moves(incident: Incident, name: str) -> list[Move]:
-    """Return the moves of a resource in order; those without an input of the scheduler as its log has them."""
+    """Return the moves of a resource in order of time: from scheduler inputs if possible, else from the logs."""
     planned = _planned(incident, name)
     inputs = [time_us for time_us, _ in scheduler_inputs(incident)]
     if planned:
@@ -47,7 +47,7 @@ def moves(incident: Incident, name: str) -> list[Move]:
         inputs = [
             input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
         ]
-    found = [move for time_us in inputs[-_MOST:] for move in _decided(incident, name, time_us)]
+    found = [move for time_us in inputs[-_MAX_INPUTS:] for move in _decided(incident, name, time_us)]
     found += [
         move
         for event in planned
@@ -78,7 +78,7 @@ def _unplanned(incident: Incident, name: str, decided: Sequence[Move]) -> list[M
 
 
 def _planned(incident: Incident, name: str) -> list[Event]:
-    """Return what the scheduler's log says of changes of a resource, or of what it holds."""
+    """Return the logged scheduler actions that start, stop or move a resource or its members."""
     names = {name, *primitives_in(incident, name)}
     events = distinct_events(events_of(incident, "action-planned"))
     return [
@@ -89,34 +89,34 @@ def _planned(incident: Incident, name: str) -> list[Event]:
 
 
 def _decided(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
-    """Yield what the scheduler changes with one of its inputs."""
+    """Yield the moves of a resource that result from the scheduler input at `time_us`."""
     state = state_at(incident, time_us)
     if state is None or state.time_us != time_us:
         return
-    situation = evaluated(incident, state).situation
-    for unit in units_of(situation.moment.resources, name):
-        before, after = unit[0].current_node, _target(situation, unit)
+    placement = evaluated(incident, state).situation
+    for unit in units_of(placement.moment.resources, name):
+        before, after = unit[0].current_node, _target(placement, unit)
         if before is after or (before is None and unit[0].removed):
             continue
         if before is not None:
-            reasons = Explainer(situation).why_not(unit, before)
+            reasons = Explainer(placement).why_not(unit, before)
         else:
-            reasons = _no_longer(incident, name, after, time_us)
+            reasons = _lifted_obstacle(incident, name, after, time_us)
         source = Source(state.file, reasons[0].line or 1 if reasons else 1)
         yield Move(time_us, before.name if before else None, after.name if after else None, reasons, source)
 
 
-def _target(situation: Situation, unit: list[Resource]) -> Node | None:
+def _target(placement: SchedulerResult, unit: list[Resource]) -> Node | None:
     """Return the node to which all of a unit goes; None if a part of it cannot run."""
-    blocks = situation.blocks.starts
+    blocks = placement.blocks.starts
     if any(member in blocks or member.next_role == Role.STOPPED for member in unit):
         return None
     nodes = {member.assigned_to for member in unit}
     return nodes.pop() if len(nodes) == 1 else None
 
 
-def _no_longer(incident: Incident, name: str, node: Node | None, time_us: int) -> tuple[Reason, ...]:
-    """Return what kept a resource from a node when the scheduler decided before, and no longer does."""
+def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: int) -> tuple[Reason, ...]:
+    """Return what kept a resource off `node` in the previous scheduler input."""
     state = state_at(incident, time_us - 1)
     if state is None or node is None:
         return ()
@@ -159,9 +159,9 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
     """Return what happened to a resource or its node just before the scheduler's decision."""
     found = [
         fact
-        for fact in of_node(incident, node or "", FactKind.FAILED, *_ENDS)
+        for fact in of_node(incident, node or "", FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
-        if fact.sources and (fact.kind in _ENDS or fact.resource in names)
+        if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]
     if not found:
         return None

@@ -7,12 +7,12 @@ from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, child, children, implied_settings
+from ha_report.placement.cib.elements import ImplicitElement, child, children, implied_settings
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind, Role
 
-NO_LINE = 0  # of what stands in no file
+NO_LINE = 0  # the line of an injected element
 _ONLINE = {"in_ccm": "true", "crmd": "online", "join": "member", "expected": "member"}
 _LOST = {"in_ccm": "false", "crmd": "offline", "join": "down"}
 _NOT_RUNNING = 7
@@ -31,30 +31,30 @@ class SimulatedFailure(NamedTuple):
 def changed(element: Element, inner: Iterable[Element] | None = None, **attributes: str) -> Element:
     """Return a copy of an element with other children or attributes."""
     kept = element.children if inner is None else inner
-    return Implied(element.tag, {**element.attrib, **attributes}, element.line, list(kept))
+    return ImplicitElement(element.tag, {**element.attrib, **attributes}, element.line, list(kept))
 
 
 def changed_at(element: Element, path: tuple[str, ...], change: Callable[[Element], Element]) -> Element:
-    """Return a copy of an element in which that at the end of a path of tags is changed; missing ones are added."""
+    """Return a copy of `element` with `change` applied to the descendant at `path`; missing elements are created."""
     if not path:
         return change(element)
     old = child(element, path[0])
-    new = changed_at(old or Implied(path[0], {}, NO_LINE), path[1:], change)
+    new = changed_at(old or ImplicitElement(path[0], {}, NO_LINE), path[1:], change)
     return changed(element, [*(inner for inner in element.children if inner is not old), new])
 
 
 def with_states(root: Element, change: Callable[[Element], Element]) -> Element:
     """Return a CIB with each node_state changed."""
 
-    def each(status: Element) -> Element:
+    def change_states(status: Element) -> Element:
         return changed(status, (change(state) if state.tag == "node_state" else state for state in status.children))
 
-    return changed_at(root, ("status",), each)
+    return changed_at(root, ("status",), change_states)
 
 
 def with_histories(state: Element, keep: Callable[[Element], bool]) -> Element:
     """Return a node_state with only some of its lrm_resource."""
-    return changed_at(state, ("lrm", "lrm_resources"), lambda holder: changed(holder, filter(keep, holder.children)))
+    return changed_at(state, ("lrm", "lrm_resources"), lambda parent: changed(parent, filter(keep, parent.children)))
 
 
 def _with_state(root: Element, node: Node, change: Callable[[Element], Element]) -> Element:
@@ -62,7 +62,7 @@ def _with_state(root: Element, node: Node, change: Callable[[Element], Element])
         return state.attrib.get("id") == node.id or state.attrib.get("uname", "").lower() == node.key
 
     if not any(map(is_of_node, children(child(root, "status"), "node_state"))):
-        new = Implied("node_state", {"id": node.id, "uname": node.name}, NO_LINE)
+        new = ImplicitElement("node_state", {"id": node.id, "uname": node.name}, NO_LINE)
         root = changed_at(root, ("status",), lambda status: changed(status, [*status.children, new]))
     return with_states(root, lambda state: change(state) if is_of_node(state) else state)
 
@@ -82,13 +82,13 @@ def with_failure(root: Element, failure: SimulatedFailure) -> Element:
 
 
 def _with_results(state: Element, name: str, results: list[tuple[str, int, int]]) -> Element:
-    def add(holder: Element) -> Element:
-        old = next((entry for entry in holder.children if entry.attrib.get("id") == name), None)
+    def add(parent: Element) -> Element:
+        old = next((entry for entry in parent.children if entry.attrib.get("id") == name), None)
         before = list(old.children) if old is not None else []
         last = max((whole_number(entry.attrib.get("call-id")) or 0 for entry in before), default=0)
         new = [_result(name, call, *result) for call, result in enumerate(results, last + 1)]
-        entry = changed(old or Implied("lrm_resource", {"id": name}, NO_LINE), before + new)
-        return changed(holder, [*(other for other in holder.children if other is not old), entry])
+        entry = changed(old or ImplicitElement("lrm_resource", {"id": name}, NO_LINE), before + new)
+        return changed(parent, [*(other for other in parent.children if other is not old), entry])
 
     return changed_at(state, ("lrm", "lrm_resources"), add)
 
@@ -98,22 +98,22 @@ def _result(name: str, call: int, task: str, interval_ms: int, rc: int) -> Eleme
         "id": f"{name}_{task}_{interval_ms}_{call}", "operation": task, "interval": str(interval_ms), "call-id": str(call),
         "rc-code": f"{rc:d}", "op-status": "0", "transition-key": "1:1:0:0",
     }  # fmt: skip
-    return Implied("lrm_rsc_op", attributes, NO_LINE)
+    return ImplicitElement("lrm_rsc_op", attributes, NO_LINE)
 
 
 def _with_attributes(state: Element, values: dict[str, str]) -> Element:
     pairs = implied_settings("instance_attributes", values, NO_LINE).children
     path = ("transient_attributes", "instance_attributes")
-    return changed_at(state, path, lambda holder: changed(holder, [*pairs, *holder.children])) if pairs else state
+    return changed_at(state, path, lambda parent: changed(parent, [*pairs, *parent.children])) if pairs else state
 
 
-def all_online(root: Element, moment: ClusterModel) -> Element:
-    """Return a CIB without a status as if all nodes had joined, and any instance could be promoted."""
-    promotable = (part for top in moment.resources for part in top.walk() if part.promotable and not part.children)
+def all_online(root: Element, cluster: ClusterModel) -> Element:
+    """Add a status to a CIB in which all nodes are online and every instance has a promotion score."""
+    promotable = (part for top in cluster.resources for part in top.walk() if part.promotable and not part.children)
     scores = {f"master-{part.element.attrib['id']}": "1" for part in promotable}
     states = [
-        _with_attributes(Implied("node_state", {"id": node.id, "uname": node.name, **_ONLINE}, NO_LINE), scores)
-        for node in moment.nodes
+        _with_attributes(ImplicitElement("node_state", {"id": node.id, "uname": node.name, **_ONLINE}, NO_LINE), scores)
+        for node in cluster.nodes
     ]
     return changed(changed_at(root, ("status",), lambda status: changed(status, states)), None, **{"have-quorum": "1"})
 
@@ -131,22 +131,22 @@ def _with_start(root: Element, resource: Resource, node: Node) -> Element:
     return _with_state(root, node, lambda state: _with_results(state, resource.id, results))
 
 
-def without_idle_probes(root: Element, moment: ClusterModel) -> Element:
+def without_idle_probes(root: Element, cluster: ClusterModel) -> Element:
     """Return a CIB without the probes that found a resource stopped, where these decide nothing.
 
     They are most of the status of a large cluster.  They count for clones, and on nodes that are joining.
     """
-    if any(node.pending for node in moment.nodes):
+    if any(node.pending for node in cluster.nodes):
         return root
     single = {
-        part.id for top in moment.resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
+        part.id for top in cluster.resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
     }
 
-    def counts(entry: Element) -> bool:
+    def is_relevant(entry: Element) -> bool:
         is_plain = entry.attrib.get("id") in single and "shutdown-lock" not in entry.attrib
         return not (is_plain and all(map(_found_stopped, entry.children)))
 
-    return with_states(root, lambda state: with_histories(state, counts))
+    return with_states(root, lambda state: with_histories(state, is_relevant))
 
 
 def _found_stopped(result: Element) -> bool:

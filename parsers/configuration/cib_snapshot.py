@@ -25,7 +25,7 @@ from ha_report.placement.cib.resources import target_role
 from ha_report.placement.cib.values import is_true, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind, Role
-from ha_report.placement.schedule import read_moment
+from ha_report.placement.schedule import read_cluster
 from ha_report.times import utc
 from parsers.configuration import cib_history, cib_tree
 from parsers.configuration.cib_elements import agent_of
@@ -48,7 +48,7 @@ _OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of 
 def moment_of(root: XmlElement) -> ClusterModel:
     """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
     time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
-    return read_moment(IndexedCib(cib_tree.completed(root)), time or datetime.now(timezone.utc))
+    return read_cluster(IndexedCib(cib_tree.completed(root)), time or datetime.now(timezone.utc))
 
 
 def read(root: XmlElement, file: str, moment: ClusterModel | None = None) -> Snapshot:

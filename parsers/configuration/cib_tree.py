@@ -4,7 +4,7 @@ from pathlib import Path
 
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.elements import Implied
+from ha_report.placement.cib.elements import ImplicitElement
 from parsers.text import xml_tree
 
 _END = b"</cib>"
@@ -50,12 +50,14 @@ def completed(root: xml_tree.XmlElement) -> Element:
     sections: dict[str, Element] = {section.tag: section for section in reversed(list(root.iter(*_SECTIONS)))}
     states: list[Element] = list(root.iter("node_state"))
     if "nodes" not in sections:
-        sections["nodes"] = Implied("nodes", {}, root.line, [_node_of(state) for state in states])
-    status = next(root.iter("status"), None) or Implied("status", {}, root.line, states)
-    configuration = Implied("configuration", {}, root.line, list(sections.values()))
-    return Implied("cib", root.attrib if root.tag == "cib" else {}, root.line, [configuration, status])
+        sections["nodes"] = ImplicitElement("nodes", {}, root.line, [_node_of(state) for state in states])
+    status = next(root.iter("status"), None) or ImplicitElement("status", {}, root.line, states)
+    configuration = ImplicitElement("configuration", {}, root.line, list(sections.values()))
+    return ImplicitElement("cib", root.attrib if root.tag == "cib" else {}, root.line, [configuration, status])
 
 
 def _node_of(state: Element) -> Element:
     attributes = {name: state.attrib[name] for name in ("id", "uname") if name in state.attrib}
-    return Implied("node", attributes | ({"type": "remote"} if "remote_node" in state.attrib else {}), state.line)
+    return ImplicitElement(
+        "node", attributes | ({"type": "remote"} if "remote_node" in state.attrib else {}), state.line
+    )

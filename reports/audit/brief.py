@@ -1,4 +1,4 @@
-"""An audit in a terminal without --all: six lines for a problem, and ten for a cluster that has none."""
+"""Renders an audit for a terminal without --all: six lines per problem, or ten in all if there is none."""
 
 from collections.abc import Iterator
 
@@ -13,7 +13,7 @@ from reports.terminal.finding import command_line, place_of
 from reports.terminal.style import Terminal, columns, wrapped
 
 PROBLEM_LINES, HEALTHY_LINES = 6, 10
-_FEW_RESOURCES = 3  # with the same advice, that are named
+_MAX_NAMED_RESOURCES = 3  # if more share the same advice, they are only counted
 _MOST_SUMMARY_LINES = 24  # below the problems
 
 
@@ -25,7 +25,7 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
         lines += ["", *_problem_lines(audit, problem, terminal)]
     if problems:
         lines.append("")
-    refusals = words.trials_not_made(audit)
+    refusals = words.skipped_trials(audit)
     for text in filter(None, (words.not_checked(audit), *refusals, *audit.notes, words.untried(audit))):
         lines += terminal.wrapped(text, "", "  ")
     last = Phrase.joined((words.counts(audit), words.passed(audit), Phrase("--all shows the details.")))
@@ -40,26 +40,26 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
 
 
 def _summary(audit: Audit) -> Iterator[str]:
-    """Yield what is no alarm, the most useful first."""
+    """Yield the informational sentences (differences, node losses, advice), the most useful first."""
     losses = [
         row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, CheckLevel.ADVICE)
     ]
     if audit.differences:
         yield words.differences(some(audit.differences))
-    yield from map(_loss, losses[:1])
+    yield from map(_node_loss_text, losses[:1])
     for rule, (first, *others) in grouped(audit.of_level(CheckLevel.ADVICE), lambda problem: problem.rule).items():
         resources = {name for problem in (first, *others) for name in problem.resources}
-        if len(resources) > _FEW_RESOURCES:
+        if len(resources) > _MAX_NAMED_RESOURCES:
             yield Phrase("Advice on {count} resources [{rule}]", count=str(len(resources)), rule=rule)
         else:
             yield from (Phrase.joined((words.title(problem), f"[{rule}]")) for problem in (first, *others))
     for problem in audit.accepted:
         yield Phrase("Accepted: {problem} ({reason})", problem=problem.sentence, reason=problem.accepted)
-    yield from map(_loss, losses[1:])
+    yield from map(_node_loss_text, losses[1:])
 
 
-def _loss(scenario: Scenario) -> str:
-    """Return where the services go; those with the same ending are counted."""
+def _node_loss_text(scenario: Scenario) -> str:
+    """Return where the services go when a node is lost; services with the same outcome are only counted."""
     sentences = [row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is Holds.NOT_KNOWN]
     for ending, fates in grouped(scenario.fates, words.ending).items():
         subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
@@ -68,7 +68,7 @@ def _loss(scenario: Scenario) -> str:
 
 
 def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[str]:
-    """Return the whole title, then the reason, steps and the place of the proof while there is room."""
+    """Return the title of a problem, then its reason, steps and evidence location as far as they fit."""
     name, style = f"[{problem.rule}]", words.STYLES[problem.level]
     title = terminal.wrapped(words.title(problem), "", "  ", style)
     named_title = terminal.wrapped(Phrase.joined((words.title(problem), name)), "", "  ", style)
@@ -83,15 +83,15 @@ def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[s
 
 
 def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:
-    for whole in steps:  # no command without its warning, or without the steps before it
-        if len(lines) + len(whole) > PROBLEM_LINES:
+    for step_lines in steps:  # no command without its warning, or without the steps before it
+        if len(lines) + len(step_lines) > PROBLEM_LINES:
             return [
                 *lines,
                 *terminal.wrapped(Phrase("--all shows the whole fix."), "  ", style="soft")[
                     : max(PROBLEM_LINES - len(lines), 0)
                 ],
             ]
-        lines += whole
+        lines += step_lines
     proof = terminal.wrapped(
         Phrase("Proof: {places}", places=listed(map(place_of, problem.proof[:2]))), "  ", style="soft"
     )
@@ -99,19 +99,19 @@ def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, term
 
 
 def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
-    """Return a step, with the machine and effect of each command as a comment of the shell."""
+    """Return the lines of a step, with each command's machine and effect in a shell comment."""
     lines = terminal.wrapped(step.sentence or "", "  ")
-    above = ""  # the comment that stands on a line of its own, for all commands below it
+    shared_comment = ""  # printed on a separate line; it applies to all commands below it
     for command in step.commands:
         shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []
         label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.marks_in_line)))
         comment = terminal.paint(label, "soft" if command.effect in (None, "reads") else "warning")
         line = f"  {command_line(command, terminal)}"
-        if label == above:
+        if label == shared_comment:
             lines.append(line)
         elif columns(line + label) <= terminal.width:
             lines.append(line + comment)
         else:
             lines += [comment, line]
-            above = label
+            shared_comment = label
     return lines

@@ -1,4 +1,4 @@
-"""An audit for programs, always in English: as JSON, which docs/audit.schema.json describes, and for monitoring systems."""
+"""Renders an audit as JSON (see docs/audit.schema.json) and for monitoring systems, always in English."""
 
 import json
 from collections import Counter
@@ -11,7 +11,7 @@ from reports.audit import sentences
 from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, exposition, plugin_line
 
 SCHEMA = "ha-report-audit/1"
-_OF_MARGINS = ("subject", "operation", "times", "longest_s", "limit_s")
+_MARGIN_FIELDS = ("subject", "operation", "times", "longest_s", "limit_s")
 _STATUSES = {CheckLevel.WILL_FAIL: PluginStatus.CRITICAL, CheckLevel.AT_RISK: PluginStatus.WARNING}
 
 
@@ -35,7 +35,7 @@ def as_json(audit: Audit) -> str:
         "not_checked": [
             {"check": result.id, "title": result.title, "lacks": result.lacks} for result in audit.not_made
         ],
-        "margins": [{name: getattr(row, name) for name in _OF_MARGINS} for row in audit.margins],
+        "margins": [{name: getattr(row, name) for name in _MARGIN_FIELDS} for row in audit.margins],
         "notes": audit.notes,
         "differences": audit.differences,
         "needs_not_tested": audit.untested,
@@ -97,7 +97,7 @@ def _fate(fate: Fate) -> dict[str, Any]:
 
 
 def status_of(audit: Audit) -> PluginStatus:
-    """Return the status of the worst problem that is not accepted; without a complete rehearsal, nothing is known to be OK."""
+    """Return the status of the worst unaccepted problem; OK requires that all failure scenarios were simulated."""
     return _STATUSES.get(
         sentences.verdict(audit) or CheckLevel.ADVICE,
         PluginStatus.OK if audit.scenarios and not audit.is_incomplete else PluginStatus.UNKNOWN,

@@ -29,7 +29,7 @@ class Cell(NamedTuple):
 
     @property
     def sign(self) -> str:
-        """What tells the styles apart without colours."""
+        """The symbol that distinguishes the styles without colours."""
         return _SIGNS[self.style]
 
 
@@ -48,24 +48,26 @@ def rows_of(audit: Audit) -> list[ServiceRow]:
     for number, problem in enumerate((*audit.problems, *audit.accepted), 1):
         problems = {(scenario, name): number for scenario in problem.scenarios for name in problem.resources} | problems
 
-    def cell(place: int, fate: Fate) -> Cell:
-        number = problems.get((place, fate.service))
+    def cell(index: int, fate: Fate) -> Cell:
+        number = problems.get((index, fate.service))
         return _cell(fate, number, is_accepted=number is not None and number > len(audit.problems))
 
     losses = [
-        {fate.service: cell(place, fate) for fate in found.fates} for place, found in numbered if not found.resources
+        {fate.service: cell(index, fate) for fate in simulated.fates}
+        for index, simulated in numbered
+        if not simulated.resources
     ]
-    own: dict[str, list[Cell]] = {}
-    for place, found in numbered:
-        if found.service is not None:
-            own.setdefault(found.service, []).extend(
-                cell(place, fate) for fate in found.fates if fate.service == found.service
+    failure_cells: dict[str, list[Cell]] = {}
+    for index, simulated in numbered:
+        if simulated.service is not None:
+            failure_cells.setdefault(simulated.service, []).extend(
+                cell(index, fate) for fate in simulated.fates if fate.service == simulated.service
             )
     rows = [
         ServiceRow(
             service,
             [loss.get(service.name) for loss in losses],
-            min(own.get(service.name, ()), key=_rank, default=None),
+            min(failure_cells.get(service.name, ()), key=_rank, default=None),
         )
         for service in audit.services
         if service.nodes

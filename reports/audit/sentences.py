@@ -25,7 +25,7 @@ LEVELS = {
     CheckLevel.ADVICE: Phrase("Advice"),
 }
 STYLES = {CheckLevel.WILL_FAIL: "error", CheckLevel.AT_RISK: "warning", CheckLevel.ADVICE: "notice"}
-_FEW = 3
+_MAX_NAMED_NODES = 3
 _ENDINGS = {
     ServiceOutcome.DOWN: Phrase("stays down"),
     ServiceOutcome.UNPROMOTED: Phrase("is promoted nowhere"),
@@ -60,13 +60,13 @@ def headline(audit: Audit) -> str:
 
 
 def headline_style(audit: Audit) -> str:
-    """Return the style of the headline, which is calm only for a complete rehearsal without a problem."""
+    """Return the style of the headline; it is "notice" only if everything was checked and no problem was found."""
     level = verdict(audit) or CheckLevel.ADVICE
     return "warning" if level is CheckLevel.ADVICE and (not audit.scenarios or not_checked(audit)) else STYLES[level]
 
 
 def not_checked(audit: Audit) -> str:
-    """Return the tests that are missing; empty if there are none."""
+    """Return a sentence on what could not be checked; "" if everything was."""
     parts = []
     if audit.untested:
         parts.append(Phrase("the needs of {resources} on the spare nodes", resources=some(audit.untested)))
@@ -81,12 +81,12 @@ def differences(names: str) -> str:
 
 
 def title(problem: Problem) -> str:
-    """Return a problem's sentence behind its level."""
+    """Return the sentence of a problem, prefixed with its level."""
     return Phrase("{label}: {text}", label=LEVELS[problem.level], text=problem.sentence)
 
 
-def trials_not_made(audit: Audit) -> list[str]:
-    """Return why fence devices were not asked, although the user wanted that."""
+def skipped_trials(audit: Audit) -> list[str]:
+    """Return why --try-fencing skipped some fence devices."""
     return list(dict.fromkeys(_trial(trial) for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED))
 
 
@@ -127,7 +127,7 @@ def tally(audit: Audit) -> str:
 
 
 def untried(audit: Audit) -> str:
-    """Return what nobody has tried, so that no verdict is taken for a test; empty if nothing was rehearsed."""
+    """Return a sentence on what the audit did not actually try; "" if no failure was simulated."""
     fencings = [row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not Holds.NOT_USED]
     if not audit.scenarios:
         return ""
@@ -137,16 +137,16 @@ def untried(audit: Audit) -> str:
         return Phrase(
             "Not tried: the fence devices (--try-fencing asks those of known agents), and the start of any service on another node."
         )
-    if left := [trial.device for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED]:
+    if skipped := [trial.device for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED]:
         return Phrase(
             "Not tried: {devices}, switching the power, and the start of any service on another node.",
-            devices=listed(left),
+            devices=listed(skipped),
         )
     return Phrase("Not tried: switching the power, and the start of any service on another node.")
 
 
 def of_fencing(audit: Audit) -> list[str]:
-    """Return what came of asking each fence device, and when those that were not asked last worked."""
+    """Return the result of each fence device query, and when the other devices last worked."""
     proofs = (scenario.fencing.proof for scenario in audit.scenarios if scenario.fencing)
     return list(dict.fromkeys(filter(None, (*map(_trial, audit.trials), *proofs))))
 
@@ -163,7 +163,7 @@ def _trial(trial: Trial) -> str:
 
 
 def condition(scenario: Scenario) -> str:
-    """Return the failure of a scenario."""
+    """Return the failure that a scenario assumes: "If node01 is lost"."""
     if not scenario.resources:
         return Phrase("If {node} is lost", node=scenario.node)
     if len(scenario.resources) == 1:
@@ -178,7 +178,7 @@ def condition(scenario: Scenario) -> str:
 
 
 def ending(fate: Fate) -> str:
-    """Return what becomes of a service, without its name."""
+    """Return the outcome for a service, without its name: "stays down"."""
     nodes = some(fate.nodes)
     if fate.ending is ServiceOutcome.MOVES:
         return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
@@ -187,19 +187,19 @@ def ending(fate: Fate) -> str:
     if fate.ending is ServiceOutcome.PARTLY_DOWN:
         return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=some(fate.stopped))
     if fate.ending is ServiceOutcome.CONTINUES:
-        return Phrase("continues on {nodes}", nodes=_few(fate.nodes))
+        return Phrase("continues on {nodes}", nodes=_names_or_count(fate.nodes))
     return _ENDINGS[fate.ending]
 
 
 def remark(fate: Fate) -> str | None:
-    """Return what is to be said of the start on the new node."""
+    """Return a short note on the service's start on the new node, if there is one."""
     if fate.level is CheckLevel.ADVICE:
         return Phrase("as configured")
     return _STARTS.get(fate.start) if fate.start else None
 
 
-def fate_sentence(fate: Fate) -> str:
-    """Return what becomes of a service."""
+def outcome_sentence(fate: Fate) -> str:
+    """Return the outcome for a service as a sentence."""
     if note := remark(fate):
         return Phrase("{service} {ending} ({remark}).", service=fate.service, ending=ending(fate), remark=note)
     return Phrase("{service} {ending}.", service=fate.service, ending=ending(fate))
@@ -215,7 +215,7 @@ def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
         key=lambda fate: ([*CheckLevel, None].index(fate.level), list(ServiceOutcome).index(fate.ending)),
     )
     for fate in fates[:most]:
-        yield Phrase.joined((fate_sentence(fate), "" if scenario.resources else fate.proof))
+        yield Phrase.joined((outcome_sentence(fate), "" if scenario.resources else fate.proof))
     if most is not None and len(fates) > most:
         yield Phrase.counted(
             "{count} more service is affected.", "{count} more services are affected.", len(fates) - most
@@ -230,11 +230,14 @@ def has_unchecked_starts(audit: Audit) -> bool:
 
 
 def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:
-    """Return the checks that were not made, under a sentence on the files that they need."""
-    found: dict[tuple[str, ...], list[CheckResult]] = {}
+    """Group the skipped checks by the files that they need; each group has a heading."""
+    by_files: dict[tuple[str, ...], list[CheckResult]] = {}
     for result in results:
-        found.setdefault(result.lacks, []).append(result)
-    return [(Phrase("Not checked for lack of {files}:", files=listed(files)), alike) for files, alike in found.items()]
+        by_files.setdefault(result.lacks, []).append(result)
+    return [
+        (Phrase("Not checked for lack of {files}:", files=listed(files)), skipped)
+        for files, skipped in by_files.items()
+    ]
 
 
 def passed(audit: Audit) -> str:
@@ -252,9 +255,11 @@ def place(service: AuditedService) -> str:
     """Return where a service runs before any failure."""
     if service.promoted:
         return Phrase("promoted on {nodes}", nodes=some(service.promoted))
-    return Phrase("now on {nodes}", nodes=_few(service.nodes))
+    return Phrase("now on {nodes}", nodes=_names_or_count(service.nodes))
 
 
-def _few(nodes: Sequence[str]) -> str:
-    """Return the names of some nodes; of more than fit into a cell, their number."""
-    return listed(nodes) if len(nodes) <= _FEW else Phrase.counted("{count} node", "{count} nodes", len(nodes))
+def _names_or_count(nodes: Sequence[str]) -> str:
+    """Return the names of `nodes`, or their number if they do not fit into a table cell."""
+    return (
+        listed(nodes) if len(nodes) <= _MAX_NAMED_NODES else Phrase.counted("{count} node", "{count} nodes", len(nodes))
+    )

@@ -1,4 +1,4 @@
-"""An audit in a terminal."""
+"""Renders an audit for a terminal."""
 
 from collections.abc import Iterator
 
@@ -55,8 +55,8 @@ def _rehearsal(audit: Audit, terminal: Terminal) -> Iterator[str]:
         yield from terminal.heading(terminal.say("Rehearsal"))
     for scenario in audit.scenarios:
         first, *others = sentences.sentences(scenario)
-        told = Phrase("{label}: {text}", label=sentences.condition(scenario), text=first)
-        yield from terminal.wrapped(told, "  ", "      ")
+        heading = Phrase("{label}: {text}", label=sentences.condition(scenario), text=first)
+        yield from terminal.wrapped(heading, "  ", "      ")
         yield from (line for sentence in others for line in terminal.wrapped(sentence, "    ", "      "))
     for note in (
         *sentences.of_fencing(audit),

@@ -50,8 +50,8 @@ def build_report(
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    told = with_change_steps(incident, steps(incident))
-    report = _shared_part(incident, findings, version, told)
+    story_steps = with_change_steps(incident, steps(incident))
+    report = _shared_part(incident, findings, version, story_steps)
     report.timeline = _timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.answers = table_of(incident), answers
@@ -64,7 +64,7 @@ def build_report(
     report.older = older_failures(incident, findings, report.verdict)
     report.differences = tuple(differences_of(incident, findings))
     report.kernel_lines = kernel_lines(incident, report.verdict.finding)
-    report.postmortem = postmortem_of(incident, report, told)
+    report.postmortem = postmortem_of(incident, report, story_steps)
     return in_original_lines(report, incident.line_maps)
 
 
@@ -84,15 +84,17 @@ def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, v
 
 
 def _timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
-    """Return the timeline, with its focus on the headline."""
+    """Return the timeline, focused on the time of the leading finding."""
     leading = report.verdict.finding
     shown = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
     time = next((finding.time for finding in shown if finding.time is not None), None)
     return build_timeline(incident, report.node_names, time, for_terminal=for_terminal)
 
 
-def _shared_part(incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[FactStep]) -> Report:
-    """Return what both the files and a terminal show."""
+def _shared_part(
+    incident: Incident, findings: Sequence[Finding], version: str, story_steps: Sequence[FactStep]
+) -> Report:
+    """Return the part of the report that both the written files and the terminal need."""
     summary = summary_as_read(incident, findings, version)
     verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
     summary.proofs = proofs_of(incident, findings, verdict)
@@ -105,7 +107,7 @@ def _shared_part(incident: Incident, findings: Sequence[Finding], version: str, 
         failed_operations=tuple(incident.failed_operations),
         failure_groups=failure_groups,
         cards=node_cards(incident, failure_groups),
-        story=tuple(map(story_step, told)),
+        story=tuple(map(story_step, story_steps)),
         inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
         timeline=None,
@@ -122,7 +124,7 @@ def _quoted(summary: Summary) -> list[Evidence]:
 
 
 def _rows_and_excerpt(incident: Incident, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
-    """Return the rows for changes and quoted lines, and those that are shown of them and the events."""
+    """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
     events = table_of(incident)
     rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}

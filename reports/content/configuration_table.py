@@ -1,4 +1,4 @@
-"""The configuration as a table: properties and defaults first, then each resource, then the constraints; and the versions."""
+"""Lists the cluster configuration and the software versions as table rows."""
 
 from collections.abc import Iterable, Iterator
 
@@ -16,8 +16,8 @@ def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
         for setting in settings_in(configuration):
             latest.setdefault((setting.kind, setting.subject, setting.name), setting)
     properties = properties_of(incident)  # an earlier file may have one that was deleted since
-    current = (each for each in latest.values() if each.kind != "property" or each.name in properties)
-    return tuple(sorted(current, key=place_in_table))
+    current = (setting for setting in latest.values() if setting.kind != "property" or setting.name in properties)
+    return tuple(sorted(current, key=table_sort_key))
 
 
 def settings_in(configuration: Configuration) -> Iterator[ConfigurationRow]:
@@ -62,22 +62,28 @@ def details(operation: ConfiguredOperation) -> Iterable[str]:
     yield from (f"{name} {value}" for name, value in operation.more.items())
 
 
-def place_in_table(setting: ConfigurationRow) -> tuple[int, str, int]:
+def table_sort_key(setting: ConfigurationRow) -> tuple[int, str, int]:
     """Return the sort key: settings of the cluster first, then resource by resource, constraints last."""
     order = ("property", "resource default", "operation default", "primitive", "group", "clone", "master", "bundle",
              "template", "parameter", "meta", "operation")  # fmt: skip
-    place = order.index(setting.kind) if setting.kind in order else len(order)
-    is_global, is_constraint = setting.subject is None, place == len(order)
-    return (2 if is_constraint else 0 if is_global else 1), "" if is_constraint else setting.subject or "", place
+    rank = order.index(setting.kind) if setting.kind in order else len(order)
+    if rank == len(order):  # a constraint
+        return 2, "", rank
+    if setting.subject is None:
+        return 0, "", rank
+    return 1, setting.subject, rank
 
 
 def versions_of(incident: Incident) -> list[tuple[str, str, str | None, str]]:
-    """Return name, version and node of each "package" that a file lists, then of each other "program" that names its own."""
+    """Return (name, version, node, origin) for all known software.
+
+    The origin is "package" for an entry of a package list, and "program" for a version that the program reported.
+    """
     found: list[tuple[str, str, str | None, str]] = []
     for entry in incident.facts:
         if isinstance(facts := entry.facts, VersionFacts):
             packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
-            found += [(name, each.version, entry.node, "package") for name, each in packages.items() if each]
+            found += [(name, package.version, entry.node, "package") for name, package in packages.items() if package]
     listed = {row[0] for row in found}
     programs = {name.replace("_", "-"): version for name, version in incident.cluster.versions.items()}
     found += [(name, version, None, "program") for name, version in programs.items() if name not in listed]

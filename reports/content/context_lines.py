@@ -1,10 +1,9 @@
-"""The context of each quoted line: its neighbours, and what other nodes logged at that moment, in one order of time.
+"""Collects the context of each quoted line: its neighbours, and what other nodes logged at the same time.
 
-It is made while the inputs are still open, as a page that is sent by mail has to contain it.
+This happens while the inputs are still open, because the page must be self-contained.
 
-Only lines that a pattern knows have a time of their own.  The time of any other line is that of the nearest known line of
-its file, plus the difference of the clock times with which both lines begin.  So zone and clock offset of the node are
-corrected for it, too.
+Only events have a parsed time.  Any other line is dated from the nearest event of its file, by the difference between
+their printed timestamps.  This also corrects it for the node's time zone and clock offset.
 """
 
 from bisect import bisect_left
@@ -24,13 +23,13 @@ from ha_report.incident.tolerances import ROUNDING
 from ha_report.times import instant
 from reports.content.report_data import ContextLine, LineContext
 
-MOST_OF_OTHER_NODE = 3  # lines of another node about one moment
+MAX_LINES_OF_OTHER_NODE = 3
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
-MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a report
+MAX_SCANNED_BYTES = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
 CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
 LINE_HEAD = 80  # characters in which a line has its time
-# What a page has room for.
+# Limits that keep the page small.
 MOST_LINES = 80
 MOST_OTHER_NODES = 2
 
@@ -57,18 +56,18 @@ class ContextReader:
     def __init__(self, incident: Incident) -> None:
         self._quotes = incident.quotes
         self._inputs = {entry.path: entry for entry in incident.inputs}
-        self._budget = MOST_SCANNED
+        self._budget = MAX_SCANNED_BYTES
         self._events: dict[str, list[Event]] = defaultdict(list)  # those with a time, by file
         for event in incident.event_rows:
             if event.time_us is not None:
                 self._events[event.file].append(event)
-        # The known lines of a file: in their order, by their numbers, and in order of time.  None if it is no log.
+        # The events of a file: in file order, by line number, and in order of time.
         self.known_lines = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
         self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
         self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
 
     def timed_lines(self, stretch: Stretch, quoted: int | None = None) -> list[TimedLine]:
-        """Return the lines of a stretch of a log, of which one may be `quoted`; none if the file is no log."""
+        """Return a range of log lines with their times; [] if the file is not a log.  `quoted` is a line number."""
         return list(self._timed(self._read(stretch), quoted)) if self.known_lines(stretch.file) else []
 
     def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
@@ -76,13 +75,13 @@ class ContextReader:
         for moment in (line.time_us for line in near if line.context.quoted):
             covered = {line.node for line in near if abs(line.time_us - moment) <= ROUNDING}
             for node, file in self._longest_logs().items():
-                numbers = sorted({line.line for line in closest(self._known_by_time(file), moment)})
+                numbers = sorted({line.line for line in nearest_by_time(self._known_by_time(file), moment)})
                 if numbers and node not in covered:
                     following = takewhile(numbers.__contains__, count(numbers[0]))
                     yield Stretch(file, numbers[0], max(following))
 
     def _longest_logs(self) -> dict[str, str]:
-        """Return for each node the log with the most known lines."""
+        """Return for each node the log with the most events."""
         longest: dict[str, str] = {}
         for file, _ in sorted(self._events.items(), key=lambda item: len(item[1])):
             entry = self._inputs.get(file)
@@ -91,7 +90,7 @@ class ContextReader:
         return longest
 
     def read_ahead(self, wanted: Iterable[Stretch]) -> None:
-        """Read stretches of compressed logs, each log in one pass, as seeking back means to decompress it again."""
+        """Prefetch line ranges of compressed logs in one pass per file, since seeking back decompresses it again."""
         for file, stretches in groupby(sorted(set(wanted)), key=lambda stretch: stretch.file):
             numbers = ((first, last) for _, first, last in stretches)
             missing = self._quotes.only_from_the_beginning(file, numbers)
@@ -99,8 +98,8 @@ class ContextReader:
                 self._quotes.read_ahead(file, missing)
 
     def lines_in_document(self, quoted: Evidence) -> tuple[ContextLine, ...]:
-        """Return a quoted line of a file that is no log, with its neighbours."""
-        lines = self._read(around(quoted))
+        """Return a quoted line of a file that is not a log, with its neighbours."""
+        lines = self._read(range_around(quoted))
         return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
 
     def _read(self, stretch: Stretch) -> list[Evidence]:
@@ -129,7 +128,8 @@ class ContextReader:
             return
         known_lines, by_number = self.known_lines(lines[0].file), self._known_by_number(lines[0].file)
         anchor = next(
-            (by_number[line.line] for line in lines if line.line in by_number), nearest(known_lines, lines[0].line)
+            (by_number[line.line] for line in lines if line.line in by_number),
+            nearest_by_line(known_lines, lines[0].line),
         )
         anchor_clock = next((clock_time(line.text) for line in lines if line.line == anchor.line), None)
         entry = self._inputs.get(lines[0].file)
@@ -147,32 +147,34 @@ class ContextReader:
 
 
 def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
-    """Return a line; one that is not quoted is cut to LONGEST_NEIGHBOUR, between words: half a secret has no known look."""
+    """Return a context line; a long neighbour is cut between words, as masking would not recognise half a secret."""
     if quoted or len(line.text) <= LONGEST_NEIGHBOUR:
         return ContextLine(line, quoted)
     beginning = line.text[: LONGEST_NEIGHBOUR + 1].rsplit(" ", 1)[0][:LONGEST_NEIGHBOUR]
     return ContextLine(Evidence(line.file, line.line, f"{beginning} …"), quoted)
 
 
-def around(line: Evidence) -> Stretch:
-    """Return the place of a line with its neighbours."""
+def range_around(line: Evidence) -> Stretch:
+    """Return the range of a line and its neighbours."""
     return Stretch(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
 
 
-def nearest(known: list[Event], line: int) -> Event:
-    """Return the known line closest to the line with the number `line`; `known` are sorted."""
-    after = bisect_left(known, line, key=lambda candidate: candidate.line)
-    return min(known[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
+def nearest_by_line(events: list[Event], line: int) -> Event:
+    """Return the event closest to line number `line`; `events` are in file order."""
+    after = bisect_left(events, line, key=lambda candidate: candidate.line)
+    return min(events[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
 
 
-def closest(known: list[Event], moment: int) -> list[Event]:
-    """Return the few known lines at about the time `moment`, the closest first."""
-    begin, end = (bisect_left(known, moment + away, key=attrgetter("time_us")) for away in (-ROUNDING, ROUNDING + 1))
-    return sorted(known[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MOST_OF_OTHER_NODE]
+def nearest_by_time(events: list[Event], moment: int) -> list[Event]:
+    """Return a few events at about the time `moment`, the closest first."""
+    begin, end = (
+        bisect_left(events, moment + offset, key=attrgetter("time_us")) for offset in (-ROUNDING, ROUNDING + 1)
+    )
+    return sorted(events[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MAX_LINES_OF_OTHER_NODE]
 
 
 def in_order(time_us: int, previous: int) -> int:
-    """Return the time of a line that follows another: in the same second it is not earlier, as agents log no fractions."""
+    """Return `time_us`, raised to `previous` if both are in the same second, since agents log no fractions."""
     return previous if time_us < previous and time_us // 1_000_000 == previous // 1_000_000 else time_us
 
 
@@ -193,8 +195,8 @@ def clock_difference(clock: int, other: int) -> int:
 def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
     """Return the context of each of the first quoted lines."""
     first, reader = list(dict.fromkeys(quoted))[:MOST_LINES], ContextReader(incident)
-    reader.read_ahead(around(line) for line in first if reader.known_lines(line.file))
-    near = {line: reader.timed_lines(around(line), line.line) for line in first}
+    reader.read_ahead(range_around(line) for line in first if reader.known_lines(line.file))
+    near = {line: reader.timed_lines(range_around(line), line.line) for line in first}
     elsewhere = {line: list(islice(reader.other_stretches(lines), MOST_OTHER_NODES)) for line, lines in near.items()}
     reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
     contexts = {

@@ -1,4 +1,4 @@
-"""What differs between the nodes as a table: a row for each thing, a column for each node."""
+"""Arranges the differences between the nodes as a table, with a column for each node."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -7,7 +7,7 @@ from ha_report.incident.nodes.node_differences import KINDS, NodeDifference, Nod
 
 
 class DifferenceRow(NamedTuple):
-    """A thing that differs."""
+    """A package, file or setting that differs between the nodes."""
 
     label: str  # of its kind
     name: str
@@ -16,7 +16,7 @@ class DifferenceRow(NamedTuple):
 
 
 class DifferencesTable(NamedTuple):
-    """All that differs."""
+    """The column heads and rows of the table."""
 
     nodes: tuple[str, ...]
     rows: tuple[DifferenceRow, ...]

@@ -1,4 +1,4 @@
-"""Events for readers: how severe and how important each is, and which are copies of one message."""
+"""Rates events by severity and importance for display, and finds duplicates of the same message."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
@@ -32,7 +32,7 @@ ROUTINE_KINDS = (
 )  # logged at every start or transition, whatever happened
 RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
 
-QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are no events
+QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are not events
 
 
 def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = ()) -> EventTable:
@@ -62,7 +62,7 @@ def table_of(incident: Incident) -> EventTable:
 
 
 def by_column(events: Sequence[Event]) -> Any:
-    """Return an Event that has a whole column in each field."""
+    """Transpose events: each field of the returned Event holds a whole column."""
     return Event._make(zip(*events, strict=True) if events else [()] * len(Event._fields))
 
 
@@ -79,7 +79,7 @@ def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
 def quoted_rows(
     quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: EventTable
 ) -> tuple[EventRow, ...]:
-    """Return a row for each quoted line that is no event, so that the search of the page finds it."""
+    """Return a row for each quoted line that is not an event, so that the search of the page finds it."""
     lines = {Source(line.file, line.line): line for line in quoted}
     for number in events.numbers_at(lines):
         lines.pop(events.row(number).source, None)
@@ -114,7 +114,7 @@ def severity_of(kind: str, level: str | None, *, failed: bool) -> str:
 
 
 def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) -> int:
-    """Return how much an event that is no error matters to a reader: 2 much, 1 little, 0 routine."""
+    """Return how much an event that is not an error matters to a reader: 2 much, 1 little, 0 routine."""
     if _has_any(kind, ROUTINE_KINDS):
         return 0
     if severity == "warning" or (not is_probe and _has_any(kind, IMPORTANT_KINDS)):
@@ -123,7 +123,7 @@ def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) ->
 
 
 def copies_in(events: EventTable) -> list[tuple[int, ...]]:
-    """Return the numbers of the rows that are copies of one message in the same second, the most precise of each first.
+    """Return the groups of row numbers that repeat one message in the same second, each with the most precise row first.
 
     Pacemaker writes most messages both to its own log and to syslog; those in syslog lack the text after "|" and the
     fraction of the second.
@@ -144,7 +144,7 @@ def copies_in(events: EventTable) -> list[tuple[int, ...]]:
 
 
 def severest(events: EventTable, copies: Iterable[int]) -> int:
-    """Return the number of the copy that decides their severity and weight."""
+    """Return the row number of the duplicate with the highest weight."""
     return max(sorted(copies), key=events.weight.__getitem__)
 
 

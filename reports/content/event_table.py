@@ -49,7 +49,7 @@ class EventTable(NamedTuple):
         return EventRow(utc(time_us), node, kind, severity, text, resource, operation, Source(file, line), weight)
 
     def numbers_at(self, sources: Collection[Source | None]) -> list[int]:
-        """Return the numbers of the events that stand on some lines."""
+        """Return the row numbers of the events that were logged at `sources`."""
         lines, files = {source.line for source in sources if source}, self.file
         return [number for number, line in enumerate(self.line) if line in lines and (files[number], line) in sources]
 

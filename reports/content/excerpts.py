@@ -1,4 +1,4 @@
-"""Which events and which steps of a long story an output shows: errors and what happened near them come first."""
+"""Selects the events and story steps to display; errors and what happened near them have priority."""
 
 import heapq
 from bisect import bisect, bisect_left
@@ -22,10 +22,10 @@ FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fe
 MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
 MOST_KEY_EVENTS = 20
 MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
-MOST_OF_A_KIND = 3  # a fourth failure of the same monitor is nothing new
-PROVING = (-100, 0)  # the rank of a line of the proof, before all others
+MAX_REPEATS = 3  # a fourth failure of the same monitor is nothing new
+PROOF_RANK = (-100, 0)  # the rank of a line of the proof, before all others
 RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "operation-ended")  # kinds
-WORTH_FOLDING = 3  # steps: fewer take no more room than the line that says that they are folded
+MIN_FOLDED_STEPS = 3  # folding fewer would save no space
 
 
 def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Collection[Source] = ()) -> Excerpt:
@@ -33,26 +33,30 @@ def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Col
     times = sorted(failures)
     copies = {group[0]: group for group in copies_in(events)}
     shown_as = {number: first for first, group in copies.items() for number in group}
-    when = [END_OF_TIME if time_us is None else time_us for time_us in events.time_us]
-    order = sorted(dict.fromkeys(shown_as.get(number, number) for number in range(events.size)), key=when.__getitem__)
-    near = all_near([when[number] for number in order], times)
-    ranks = event_ranks(events, [severest(events, copies[each]) if each in copies else each for each in order], near)
+    times_us = [END_OF_TIME if time_us is None else time_us for time_us in events.time_us]
+    order = sorted(
+        dict.fromkeys(shown_as.get(number, number) for number in range(events.size)), key=times_us.__getitem__
+    )
+    near = near_failure_flags([times_us[number] for number in order], times)
+    ranks = event_ranks(
+        events, [severest(events, copies[number]) if number in copies else number for number in order], near
+    )
     proving = {shown_as.get(number, number) for number in events.numbers_at(proof)}
-    ranks = [PROVING if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
+    ranks = [PROOF_RANK if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
     best = {
-        place: merged(events, copies.get(order[place], (order[place],)))
-        for place in heapq.nsmallest(MOST_SHOWN, range(len(order)), key=ranks.__getitem__)
+        index: merged(events, copies.get(order[index], (order[index],)))
+        for index in heapq.nsmallest(MOST_SHOWN, range(len(order)), key=ranks.__getitem__)
     }
     rows = [event.row for event in best.values()]
     failed = {(row.resource, row.operation) for row in rows if row.kind == RESULT and row.severity == "error"}
     key = [
-        place
-        for place, event in best.items()
-        if ranks[place] == PROVING or (is_key(event.row, times, failed) and ranks[place][1] < MOST_OF_A_KIND)
+        index
+        for index, event in best.items()
+        if ranks[index] == PROOF_RANK or (is_key(event.row, times, failed) and ranks[index][1] < MAX_REPEATS)
     ]
     return Excerpt(
-        key=tuple(best[place] for place in sorted(key[:MOST_KEY_EVENTS])),
-        shown=tuple(best[place] for place in sorted(best)),
+        key=tuple(best[index] for index in sorted(key[:MOST_KEY_EVENTS])),
+        shown=tuple(best[index] for index in sorted(best)),
         total=len(order),
         copies=tuple(copies.values()),
     )
@@ -72,19 +76,19 @@ def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str
 
 
 def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:
-    """Return a sort key for some events, the first to show has the least: by weight, then by how often its like came before."""
+    """Return a sort key for each of `numbers`: heavier events first, then those with fewer similar predecessors."""
     seen: dict[tuple[object, ...], int] = {}
     ranks = []
     _, nodes, kinds, severities, _, resources, operations, _, _, weights = events
     for number, near in zip(numbers, near_failure, strict=True):
-        alike = (near, kinds[number], nodes[number], resources[number], operations[number], severities[number])
-        count = seen.get(alike, 0)
-        seen[alike] = count + 1
+        similarity_key = (near, kinds[number], nodes[number], resources[number], operations[number], severities[number])
+        count = seen.get(similarity_key, 0)
+        seen[similarity_key] = count + 1
         ranks.append((-2 * weights[number] - 3 * near, count))  # what led to a failure outweighs an error far from it
     return ranks
 
 
-def all_near(times_us: list[int], failures: list[datetime]) -> bytearray:
+def near_failure_flags(times_us: list[int], failures: list[datetime]) -> bytearray:
     """Return for each of `times_us` whether it is near one of `failures`; both are sorted."""
     near, end = bytearray(len(times_us)), 0
     for failure in failures:
@@ -105,7 +109,7 @@ def shortened_story(story: Sequence[StoryStep], most: int) -> list[StoryPart]:
     """Return the whole story in order of time, all but about `most` of its steps folded."""
     chosen = important_steps(story, most)
     runs = [(is_chosen, tuple(run)) for is_chosen, run in groupby(range(len(story)), key=chosen.__contains__)]
-    shown = {number for is_chosen, run in runs if is_chosen or len(run) < WORTH_FOLDING for number in run}
+    shown = {number for is_chosen, run in runs if is_chosen or len(run) < MIN_FOLDED_STEPS for number in run}
     return [
         StoryPart(tuple(story[number] for number in run), folded=not is_shown)
         for is_shown, run in groupby(range(len(story)), key=shown.__contains__)
@@ -120,7 +124,7 @@ def story_step(step: FactStep) -> StoryStep:
 
 
 def key_steps(story: Sequence[StoryStep], most: int) -> list[StoryStep]:
-    """Return the `most` important steps, in order of time."""
+    """Return up to `most` important steps, in order of time."""
     return [story[number] for number in sorted(important_steps(story, most))]
 
 
@@ -149,7 +153,7 @@ def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, in
     seen: Counter[str] = Counter()
     for number, step in reversed(list(enumerate(story))):
         seen[step.sentence] += 1
-        is_minor = seen[step.sentence] > MOST_OF_A_KIND or step.kind in MINOR_STEPS
+        is_minor = seen[step.sentence] > MAX_REPEATS or step.kind in MINOR_STEPS
         is_grave = step.severity == "error" or step.kind in FENCING_STEPS
         yield number, (is_minor, 0 if is_grave else 2 - is_near(step.time, errors))
 

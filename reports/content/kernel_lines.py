@@ -1,4 +1,4 @@
-"""What the kernel logged just before a failure.  It often has the cause in words that no rule knows."""
+"""Selects the kernel messages from just before a failure; they often show a cause that no rule recognises."""
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import hosts_near, lines_between

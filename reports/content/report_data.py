@@ -47,7 +47,7 @@ class StoryStep(NamedTuple):
     kind: str  # "failed", "moved", "lost", ...
     sentence: str
     source: Source | None  # a line that reports it
-    facts: tuple[str, ...] = ()  # the ids of those that it tells
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
 
 
 class Excerpt(NamedTuple):
@@ -64,13 +64,13 @@ class ContextLine(NamedTuple):
 
     line: Evidence
     quoted: bool
-    node: str | None = None  # whose log has it; None: the file is no log
+    node: str | None = None  # the node that logged it; None: the file is not a log
 
 
 class LineContext(NamedTuple):
     """A quoted line among its neighbours, and among what other nodes logged at that moment."""
 
-    time: datetime | None  # of the quoted line; None: its file is no log
+    time: datetime | None  # of the quoted line; None: its file is not a log
     node: str | None
     lines: tuple[ContextLine, ...]  # in order of time
 
@@ -96,7 +96,7 @@ class Placement(NamedTuple):
 
 
 class Mark(NamedTuple):
-    """An incident at one moment of the timeline, or several of the same kind within a short time."""
+    """An event at one moment of the timeline, or several of the same kind within a short time."""
 
     time: datetime
     kind: str  # "failed", "fenced", "not-fenced", "lost", "quorum-lost", "quorum", "transition", "stopped", "change", "cleaned"
@@ -104,7 +104,7 @@ class Mark(NamedTuple):
     evidence: tuple[Evidence, ...]  # a few of the lines that report it; the text without time and host
     times: int = 1
     last: datetime | None = None  # time of the latest of several
-    facts: tuple[str, ...] = ()  # the ids of those that it tells; a plan or a transition is none
+    facts: tuple[str, ...] = ()  # ids of the facts that it shows; empty for a plan or a transition
 
 
 class Bar(NamedTuple):
@@ -119,8 +119,8 @@ class Bar(NamedTuple):
     evidence: Evidence | None = None
     track: int = 0  # position from the top among bars that overlap
     tracks: int = 1  # number of bars that overlap
-    facts: tuple[str, ...] = ()  # the ids of those that it draws
-    outage: Fact | None = None  # whose begin or length its label tells; the bar may show only a part of it
+    facts: tuple[str, ...] = ()  # ids of the facts that it shows
+    outage: Fact | None = None  # the outage whose start or duration is in the label; the bar may show only a part of it
 
 
 class Lane(NamedTuple):
@@ -150,7 +150,7 @@ class Timeline(NamedTuple):
     end: datetime
     focus: tuple[datetime, datetime] | None  # the time of the failures, if it is a small part of the whole
     letters: dict[str, str]  # node -> its letter
-    nodes: tuple[Lane, ...]  # those that something happened to, as the next
+    nodes: tuple[Lane, ...]  # only affected nodes; the same goes for `resources`
     resources: tuple[Lane, ...]
     quiet: tuple[Lane, ...]  # all other nodes and resources
     cluster: tuple[Lane, ...]  # partitions, transitions, changes of the configuration
@@ -167,7 +167,7 @@ class PostmortemBlock(NamedTuple):
 
     kind: str  # "paragraph", "quotation", "list", "table"
     rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
-    facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of those that it tells
+    facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of the facts that it states
 
 
 class Postmortem(NamedTuple):
@@ -179,7 +179,7 @@ class Postmortem(NamedTuple):
 
 @dataclass(kw_only=True, eq=False, repr=False)
 class Report(Summary):
-    """Everything that the outputs show of an incident; the fields with a default are only in its files."""
+    """Everything that the outputs show of an incident; fields with a default are filled only for the written files."""
 
     sources: tuple[str, ...]  # as given on the command line
     nodes: tuple[NodeState, ...]
@@ -202,7 +202,7 @@ class Report(Summary):
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
-    left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
+    left_over: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
@@ -216,7 +216,7 @@ class Report(Summary):
 
     @property
     def findings_below(self) -> tuple[Finding, ...]:
-        """The findings that are no headline."""
+        """The findings other than the headlines."""
         headlines = set(map(id, self.headlines))
         return tuple(finding for finding in self.findings if id(finding) not in headlines)
 
@@ -227,7 +227,7 @@ class Report(Summary):
 
     @property
     def advice(self) -> tuple[Finding, ...]:
-        """Those of the other findings that are about what may happen, not about what happened."""
+        """The findings about future risks, except the leading finding."""
         return tuple(finding for finding in self.other_findings if finding.claim.is_about_future)
 
     @property

@@ -1,6 +1,6 @@
 """Compares two incidents of one cluster, and judges whether each change is for the worse or for the better.
 
-Findings, settings and resources are matched by their subjects.  Different times alone are no difference.
+Findings, settings and resources are matched by their subjects.  Different times alone are not a difference.
 """
 
 import math
@@ -40,7 +40,9 @@ class ChangedValue(NamedTuple):
     @property
     def kind(self) -> str:
         """NEW, GONE or CHANGED."""
-        return NEW if self.before is None else GONE if self.after is None else CHANGED
+        if self.before is None:
+            return NEW
+        return GONE if self.after is None else CHANGED
 
 
 class DiffSection(NamedTuple):
@@ -56,16 +58,16 @@ class DiffSection(NamedTuple):
 
 def direction_of(part: str, change: ChangedValue) -> Direction | None:
     """Return "worse" or "better"; None for a change that is neither, such as that of a version."""
-    before, after = trouble(part, change, change.before), trouble(part, change, change.after)
-    if change.before is None and after:  # what is new and does not work
+    before, after = badness(part, change, change.before), badness(part, change, change.after)
+    if change.before is None and after:  # new and already faulty
         return "worse"
     if before is None or after is None or before == after:
         return None
     return "worse" if after > before else "better"
 
 
-def trouble(part: str, change: ChangedValue, value: str | None) -> float | None:
-    """Return how bad a value is, 0 for a good one; None if that cannot be said."""
+def badness(part: str, change: ChangedValue, value: str | None) -> float | None:
+    """Return how bad a value is: 0 if it is good, None if it cannot be rated."""
     if part == FINDINGS:
         return SEVERITIES.get(change.subject, 0.0) if value else 0.0
     if part == FAILURES or change.name.startswith("fail count"):
@@ -75,8 +77,8 @@ def trouble(part: str, change: ChangedValue, value: str | None) -> float | None:
     if part == PLACEMENT:
         return float(value == NOWHERE)
     if part == NODES:
-        return {"yes": 0.0, "no": 1.0}.get(value) if change.name == "quorum" else node_trouble(change, value)
-    return resource_trouble(value) if part == RESOURCES and change.name == "state" else None
+        return {"yes": 0.0, "no": 1.0}.get(value) if change.name == "quorum" else node_badness(change, value)
+    return resource_badness(value) if part == RESOURCES and change.name == "state" else None
 
 
 def number(value: str | None) -> float:
@@ -87,7 +89,7 @@ def number(value: str | None) -> float:
     return float(digits[0].replace(",", "")) if digits else 0.0
 
 
-def node_trouble(change: ChangedValue, state: str) -> float | None:
+def node_badness(change: ChangedValue, state: str) -> float | None:
     """Return how bad the state of a node is."""
     if change.name != "state" or state == "not known":
         return None
@@ -95,7 +97,7 @@ def node_trouble(change: ChangedValue, state: str) -> float | None:
     return 2.0 if "offline" in words or "unclean" in words else float(not words.startswith("online"))
 
 
-def resource_trouble(state: str) -> float | None:
+def resource_badness(state: str) -> float | None:
     """Return how bad the state of a resource is, which lists the roles of all instances."""
     words = set(state.split(", "))
     if "role not known" in words:
@@ -115,12 +117,12 @@ def headline(parts: Iterable[DiffSection]) -> str | None:
     for wanted in ("worse", "better"):
         found = [(title, change) for direction, title, change in directed if direction == wanted]
         if found:
-            return sentence(*min(found, key=lambda entry: importance(*entry)), wanted)
+            return sentence(*min(found, key=lambda entry: headline_rank(*entry)), wanted)
     return None
 
 
-def importance(part: str, change: ChangedValue) -> int:
-    """Return the place of a change among those that may be the headline, 0 for the first."""
+def headline_rank(part: str, change: ChangedValue) -> int:
+    """Return the rank of a change as a candidate for the headline; the lowest wins."""
     is_detail = part == FAILURES or change.name.startswith("fail count")
     if is_detail:
         return len(PARTS) + 1
@@ -227,7 +229,7 @@ def changes(before: Values, after: Values) -> tuple[ChangedValue, ...]:
 
 
 def identity(finding: Finding) -> tuple[str, str | None, str | None, str | None]:
-    """Return what two findings have in common if they are about the same problem."""
+    """Return a key that is equal for findings about the same problem."""
     return finding.rule, finding.symptom, finding.resource, finding.node
 
 
@@ -286,7 +288,7 @@ def settings(incident: Incident) -> Values:
 def cluster_and_nodes(incident: Incident) -> Values:
     """Return name, stack, DC and quorum of the cluster, and the state of its nodes."""
     cluster = incident.cluster
-    quorum = None if cluster.quorum is None else "yes" if cluster.quorum else "no"
+    quorum = {True: "yes", False: "no", None: None}[cluster.quorum]
     facts = {"name": cluster.name, "stack": cluster.stack, "DC": cluster.dc, "quorum": quorum}
     values = {("cluster", name): value for name, value in facts.items() if value is not None}
     return values | {(node.name, "state"): node.state or "not known" for node in incident.nodes}

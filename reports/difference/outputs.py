@@ -38,7 +38,7 @@ def lines(difference: IncidentDiff, *, colour: bool) -> Iterator[str]:
 
 
 def change_lines(change: ChangedValue, colour: str | None) -> Iterator[str]:
-    """Yield the lines of one change; `colour` is a code of the terminal."""
+    """Yield the lines of one change; `colour` is an ANSI colour code."""
     for line in wrapped(sentence_of(change), f"  {SIGNS[change.kind]} "):
         yield f"\x1b[{colour}m{line}\x1b[0m" if colour else line
 
@@ -78,7 +78,7 @@ def change_row(change: ChangedValue, direction: str | None) -> str:
 
 
 def entry(part: DiffSection, change: ChangedValue) -> dict[str, str | None]:
-    """Return a change as JSON has it."""
+    """Return the JSON object for a change."""
     return {"kind": change.kind, **change._asdict(), "direction": part.direction(change)}
 
 

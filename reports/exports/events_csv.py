@@ -13,9 +13,9 @@ from typing import Any
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model.core import Event
 from reports.text.control_characters import one_line
-from reports.text.formatting import LINES_AT_ONCE, each_once, iso_times
+from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
-# A Japanese spreadsheet takes full-width signs for the begin of a formula, too.
+# A Japanese spreadsheet takes full-width signs for the start of a formula, too.
 FORMULA = when_used(r"\s*[=+\-@＝＋－＠]")
 FORMULA_IN_CELL = when_used(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
 SPECIAL = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
@@ -25,10 +25,10 @@ COLUMNS = ("time", *Event._fields[1:])
 def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
     """Yield the text of events.csv in parts, with a header; `events` are the columns of an Event.
 
-    Without pandas: to load it takes longer than to write tens of thousands of events.
+    This avoids pandas, which takes longer to load than writing tens of thousands of events.
     """
     times_us, *others = events
-    rows = map(",".join, zip(iso_times(times_us), *(each_once(cell_of, column) for column in others), strict=True))
+    rows = map(",".join, zip(iso_times(times_us), *(convert_column(cell_of, column) for column in others), strict=True))
     yield ",".join(COLUMNS) + "\n"
     while lines := "\n".join(islice(rows, LINES_AT_ONCE)):
         yield lines + "\n"
@@ -37,12 +37,12 @@ def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
 def cell_of(value: str | int | None) -> str:
     """Return a cell: safe text, a number as it is, "" for an unknown value."""
     if isinstance(value, str):
-        return quoted(guarded(value))
+        return quoted(formula_safe(value))
     return "" if value is None else str(value)
 
 
-def guarded(cell: Any) -> str:
-    """Return the text of a cell, which no spreadsheet takes for a formula."""
+def formula_safe(cell: Any) -> str:
+    """Return the text of a cell, escaped so that no spreadsheet evaluates it as a formula."""
     if not isinstance(cell, str):
         return str(cell)
     shown = one_line(cell)

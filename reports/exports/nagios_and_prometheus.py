@@ -1,6 +1,6 @@
 """The formats of monitoring systems: the line of a Nagios plugin, and Prometheus's text format.
 
-Both go by the state when the files end.  A failure that is over raises no alarm.
+Both report the state when the files end.  A failure that is over raises no alarm.
 """
 
 from collections import Counter
@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.times import SECOND
 from reports.findings.labelled_parts import short_title
-from reports.summary.state_lines import CERTAIN, is_state_unknown
+from reports.summary.state_lines import CERTAIN_TROUBLES, is_state_unknown
 from reports.summary.summary_data import Summary
 from reports.text.control_characters import one_line
 
@@ -40,8 +40,8 @@ class Gauge(NamedTuple):
 
 
 def status_of(state: ServiceState) -> PluginStatus:
-    """Return critical if a service is down, and a warning if one may be or if a node or a fence device is."""
-    if state.members.is_split or any(outage.trouble in CERTAIN for outage in state.outages):
+    """Return CRITICAL if a service is down or the cluster is split, and WARNING for any lesser problem."""
+    if state.members.is_split or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages):
         return PluginStatus.CRITICAL
     if state.has_trouble or state.hidden or state.fence_devices_down:
         return PluginStatus.WARNING
@@ -119,7 +119,7 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
         yield Gauge(name, f"1 for each {what}.", [(labels, 1) for labels, _ in found])
         times = [(labels, since_us // SECOND) for labels, since_us in found if since_us is not None]
         yield Gauge(f"{name}_since_timestamp_seconds", f"Since when, for each {what}.", times)
-    counts = Counter(each.severity for each in summary.findings)
+    counts = Counter(other.severity for other in summary.findings)
     by_severity = [({"severity": severity}, counts[severity]) for severity in ("error", "warning", "notice")]
     yield Gauge("findings", "The number of findings, with those that are over.", by_severity)
     if finding:

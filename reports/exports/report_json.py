@@ -14,7 +14,7 @@ from ha_report.incident.history.service_state import Outage
 from ha_report.times import SECOND, utc
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.text.control_characters import encodable
-from reports.text.formatting import LINES_AT_ONCE, each_once, iso_time, iso_times
+from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_time, iso_times
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -51,24 +51,24 @@ def encoded_fields(report: Report) -> dict[str, str]:
 
 def json_parts(events: EventTable, fields: dict[str, str]) -> Iterator[str]:
     """Yield the text of report.json in parts, which can be written without being joined."""
-    before = "{\n"
+    separator = "{\n"
     for key, text in fields.items():
-        yield f"{before}{as_json(key)}: "
+        yield f"{separator}{as_json(key)}: "
         if key == "timeline":
             yield from json_list(event_lines(events))
         else:
             yield text
-        before = ",\n"
+        separator = ",\n"
     yield "\n}\n"
 
 
 def json_list(entries: Iterator[str]) -> Iterator[str]:
     """Yield a JSON list with each of `entries`, which are JSON already, on its own line."""
-    before = "[\n"
+    separator = "[\n"
     while lines := ",\n".join(islice(entries, LINES_AT_ONCE)):
-        yield from (before, encodable(lines))
-        before = ",\n"
-    yield "[]" if before == "[\n" else "\n]"
+        yield from (separator, encodable(lines))
+        separator = ",\n"
+    yield "[]" if separator == "[\n" else "\n]"
 
 
 as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False).encode  # on one line
@@ -137,7 +137,7 @@ def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
         "count": fact.occurrences,
         "follows": fact.follows,
         "text": text,
-        "sources": [place(source) for source in fact.sources],
+        "sources": [source_entry(source) for source in fact.sources],
     }
 
 
@@ -207,7 +207,7 @@ def iso(time: datetime | None) -> str | None:
     return None if time is None else iso_time(time)
 
 
-def place(source: Source | None) -> dict[str, Any] | None:
+def source_entry(source: Source | None) -> dict[str, Any] | None:
     """Return the file and number of a line."""
     return {"file": source.file, "line": source.line} if source else None
 
@@ -246,7 +246,7 @@ def failed_entry(failed: FailedOperation) -> dict[str, Any]:
         "status": failed.status,
         "exit_reason": failed.exit_reason,
         "time": iso(failed.time),
-        "sources": [place(source) for source in failed.sources],
+        "sources": [source_entry(source) for source in failed.sources],
     }
 
 
@@ -285,13 +285,14 @@ def part_entry(part: Part) -> dict[str, Any]:
 
 
 def difference_entry(difference: NodeDifference) -> dict[str, Any]:
-    """Return a thing that differs between the nodes, with what each has."""
+    """Return a difference between the nodes, with each node's value."""
     return {
         "kind": difference.kind,
         "name": difference.name,
         "relevant": difference.is_relevant,
         "values": [
-            {"node": value.node, "value": value.text, "source": place(value.source)} for value in difference.values
+            {"node": value.node, "value": value.text, "source": source_entry(value.source)}
+            for value in difference.values
         ],
     }
 
@@ -304,7 +305,7 @@ def story_entry(step: StoryStep) -> dict[str, Any]:
         "severity": step.severity,
         "kind": step.kind,
         "text": step.sentence,
-        "source": place(step.source),
+        "source": source_entry(step.source),
         "facts": list(step.facts),
     }
 
@@ -325,7 +326,7 @@ def change_entry(change: Change) -> dict[str, Any]:
         "after": change.after,
         "resources": list(change.resources),
         "text": change.sentence,
-        "sources": [place(source) for source in change.sources],
+        "sources": [source_entry(source) for source in change.sources],
     }
 
 
@@ -346,12 +347,12 @@ def why_entries(answers: ClusterAnswers) -> list[dict[str, Any]]:
 
 
 def reason_entry(reason: AnswerReason) -> dict[str, Any]:
-    """Return a reason with what causes it and what changes it."""
+    """Return a placement reason with its causes and remedy."""
     return {
         "kind": reason.kind,
         "text": reason.text,
-        "source": place(reason.source),
-        "causes": [{"text": cause.text, "source": place(cause.source)} for cause in reason.causes],
+        "source": source_entry(reason.source),
+        "causes": [{"text": cause.text, "source": source_entry(cause.source)} for cause in reason.causes],
         "remedy": list(reason.remedy),
     }
 
@@ -361,7 +362,7 @@ def event_lines(events: EventTable) -> Iterator[str]:
     times = (f'"{time.replace(".000000", "")}"' if time else "null" for time in iso_times(events.time_us))
     texts = events.node, events.kind, events.severity, events.text, events.resource, events.operation, events.file
     for time, node, kind, severity, text, resource, operation, file, line in zip(
-        times, *(each_once(as_json, column) for column in texts), events.line, strict=True
+        times, *(convert_column(as_json, column) for column in texts), events.line, strict=True
     ):
         yield (
             f'{{"time": {time}, "node": {node}, "kind": {kind}, "severity": {severity}, "text": {text},'

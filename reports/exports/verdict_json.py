@@ -12,8 +12,8 @@ from reports.markdown.escaping import shortened
 from reports.summary.summary_data import Summary
 
 SCHEMA = "ha-report-verdict/1"
-LONGEST = 1_000  # characters of an explanation, and of a line of proof
-FEW = 3  # steps, unless the first of each kind need more; and other findings
+MAX_TEXT_LENGTH = 1_000  # characters of an explanation, and of a line of proof
+MAX_ITEMS = 3  # other findings, and steps; the first step of each kind is always included
 
 
 def render(summary: Summary) -> str:
@@ -23,7 +23,9 @@ def render(summary: Summary) -> str:
     advised = verdict.finding or verdict.reminder
     steps = [step for step in plan_of(advised, summary.node_names) if step.kind != "verify"] if advised else []
     first = first_steps(steps)
-    shown = sorted([*first, *(step for step in steps if step not in first)][: max(len(first), FEW)], key=steps.index)
+    shown = sorted(
+        [*first, *(step for step in steps if step not in first)][: max(len(first), MAX_ITEMS)], key=steps.index
+    )
     others = [finding for finding in summary.other_findings if finding.severity == "error"]
     document = {
         "schema": SCHEMA,
@@ -37,8 +39,8 @@ def render(summary: Summary) -> str:
         "cause": _cause(verdict.finding, summary) if verdict.finding else None,
         "steps": [*map(_step, shown)],
         "more_steps": len(steps) - len(shown),
-        "other_errors": [short_title(finding.title) for finding in others[:FEW]],
-        "more_errors": len(others[FEW:]),
+        "other_errors": [short_title(finding.title) for finding in others[:MAX_ITEMS]],
+        "more_errors": len(others[MAX_ITEMS:]),
     }
     return json.dumps(document, indent=1)
 
@@ -54,9 +56,9 @@ def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
         "node": finding.node,
         "time": iso(finding.time),
         "over": finding.claim.over_us is not None,
-        "title": shortened(finding.title, LONGEST),
-        "text": shortened(finding.cause, LONGEST),
-        "evidence": [line._replace(text=shortened(line.text, LONGEST))._asdict() for line in proof],
+        "title": shortened(finding.title, MAX_TEXT_LENGTH),
+        "text": shortened(finding.cause, MAX_TEXT_LENGTH),
+        "evidence": [line._replace(text=shortened(line.text, MAX_TEXT_LENGTH))._asdict() for line in proof],
     }
 
 

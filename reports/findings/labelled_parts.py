@@ -12,7 +12,7 @@ from reports.summary.summary_data import Summary, Verdict
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
 _BUG_NUMBER = when_used(r"^K-\d+:? ")
-ROOM_FOR_CLUE = 70  # characters from which the beginning of a quoted line is worth keeping
+MIN_ROOM_FOR_QUOTATION = 70  # characters; with less, the quotation is dropped from the title
 LABELS = {
     Aspect.CAUSE: Phrase("Cause"),
     Aspect.SAID: Phrase("The log says"),
@@ -26,7 +26,7 @@ LABELS = {
 
 
 class LabelledParts(NamedTuple):
-    """The parts of an explanation that stand under one label."""
+    """The parts of an explanation that share a label."""
 
     aspect: Aspect
     label: str
@@ -34,7 +34,7 @@ class LabelledParts(NamedTuple):
 
     @property
     def text(self) -> str:
-        """The sentences of all parts; of a quotation, the words alone."""
+        """The sentences of all parts; for a quotation, only the quoted words."""
         return Phrase.joined(part.words or part.sentence for part in self.parts)
 
 
@@ -48,13 +48,15 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
 
 
-def parts_below_state(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
-    """Return the explanation without the impact that the state lines tell."""
-    told = {fact for line in summary.answer if line.kind == "bad" for fact in line.facts}
+def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+    """Return the explanation without the impact that the state lines already report."""
+    reported_facts = {fact for line in summary.answer if line.kind == "bad" for fact in line.facts}
     groups = []
     for group in labelled_parts(subject):
         is_impact = group.aspect is Aspect.IMPACT
-        parts = tuple(part for part in group.parts if not (is_impact and part.facts and told.issuperset(part.facts)))
+        parts = tuple(
+            part for part in group.parts if not (is_impact and part.facts and reported_facts.issuperset(part.facts))
+        )
         if parts:
             groups.append(group._replace(parts=parts))
     return groups
@@ -63,7 +65,7 @@ def parts_below_state(subject: Finding | Verdict, summary: Summary) -> list[Labe
 def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
     """Return the parts below the state lines, without the quotations that the deciding line shows."""
     shown = "".join(line.text for line in summary.proof(subject.evidence).deciding)
-    groups = parts_below_state(subject, summary)
+    groups = parts_not_in_state_lines(subject, summary)
     return [group for group in groups if not all(part.words and part.words in shown for part in group.parts)]
 
 
@@ -74,17 +76,19 @@ def _label(part: Part) -> str:
 
 
 def further_reading(finding: Finding) -> list[str]:
-    """Return the references of a finding without the ids by which ha-report itself knows symptoms and bugs."""
-    own = f"{finding.symptom}: "
-    return [_BUG_NUMBER.sub("", reference) for reference in finding.references if not reference.startswith(own)]
+    """Return the references of a finding without ha-report's internal symptom and bug ids."""
+    symptom_prefix = f"{finding.symptom}: "
+    return [
+        _BUG_NUMBER.sub("", reference) for reference in finding.references if not reference.startswith(symptom_prefix)
+    ]
 
 
-def without_clue(title: str) -> str:
-    """Return a title without the words of a log that were added to it: "...; the log has: ..."."""
+def without_quotation(title: str) -> str:
+    """Return a title without the log message that was appended to it."""
     if not isinstance(title, Phrase):
         return title
     if title.template is None:
-        return Phrase.joined(map(without_clue, title.parts), title.gap)
+        return Phrase.joined(map(without_quotation, title.parts), title.gap)
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
@@ -101,14 +105,14 @@ def reworded(title: str, attempted: str, instead: str) -> str:
 
 
 def short_title(title: str, most: int = LONGEST_TITLE) -> str:
-    """Return a title of at most two lines: with its longest message cut, or without an added quotation that has no room.
+    """Shorten a title to about `most` characters, by cutting its longest message or dropping an appended quotation.
 
-    Call it on masked data: half a secret has no known look.
+    Mask the title first: masking would not recognise half a secret.
     """
     if len(title) <= most:
         return title
-    if len(without_clue(title)) > most - ROOM_FOR_CLUE:
-        title = without_clue(title)
+    if len(without_quotation(title)) > most - MIN_ROOM_FOR_QUOTATION:
+        title = without_quotation(title)
     longest = max((word for word in words_in([title]) if " " in word), key=len, default="")
     room = max(len(longest) - (len(title) - most), SHORTEST_QUOTATION)
     if len(longest) <= room:

@@ -1,4 +1,4 @@
-"""The order in which outputs show a proof: the deciding line with its deciding words, two more lines, then the rest."""
+"""Orders the evidence for display: the deciding line with its key words highlighted, two more lines, then the rest."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -22,29 +22,29 @@ _ATTRIBUTE = when_used(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
 _WORD = when_used(r"[\w./-]*\w")
 _SUBSYSTEM = when_used(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
 _USAGE = when_used(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
-# Messages that say why nodes lost each other, or that they ran apart: they decide wherever they stand in a proof.
+# Messages that say why nodes lost each other, or that they ran apart: they can be the deciding line at any position.
 _DECISIVE = when_used(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
 _OBSTACLE = when_used(
     r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
     r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
 )
-_NAMING = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
+_IDENTIFYING_ATTRIBUTES = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
 
 
 def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
-    """Return the proof of each finding and of the verdict, by their lines."""
+    """Return the proof of each finding and of the verdict, keyed by its evidence."""
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
     events = events_at(incident, {Source(line.file, line.line) for lines in evidence for line in lines})
     failures = incident.failed_operations
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
-    known = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
+    symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
     proofs = {verdict.evidence: _proof(verdict.evidence, _reasons(verdict.evidence, reasons), events)}
     for finding in reversed(findings):
         candidates = (
-            *_quotations(finding, known.get(finding.symptom or "")),
-            *_matches(finding.evidence, known.get(finding.symptom or "")),
+            *_quotations(finding, symptoms_by_id.get(finding.symptom or "")),
+            *_matches(finding.evidence, symptoms_by_id.get(finding.symptom or "")),
             *_reasons(finding.evidence, reasons),
             *((line, found[0]) for line in finding.evidence if (found := _DECISIVE.search(line.text))),
             *_settings(finding, events),
@@ -56,18 +56,18 @@ def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict)
 def _proof(
     evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, Event]
 ) -> Proof:
-    """Return a proof that begins with the first of the `candidates`, lines with their words; else with its own first line."""
+    """Return a proof led by the first of `candidates` (a line and the words to highlight), or else by its first line."""
     if not evidence:
         return Proof((), (), ())
-    telling = [line for line in evidence if not _USAGE.search(line.text)] or [*evidence]
-    output = [line for line in telling if _kind(line, events) == _kind(evidence[0], events)]
-    deciding, words = next(iter(candidates), ((output or telling)[0], ""))
+    informative = [line for line in evidence if not _USAGE.search(line.text)] or [*evidence]
+    output = [line for line in informative if _kind(line, events) == _kind(evidence[0], events)]
+    deciding, words = next(iter(candidates), ((output or informative)[0], ""))
     event = events.get(Source(deciding.file, deciding.line))
     marked = _pieces(words, deciding) or _pieces(
         _SUBSYSTEM.sub("", message_text(event.text)) if event else "", deciding
     )
     by_kind: dict[str, Evidence] = {}
-    for line in (deciding, *telling):
+    for line in (deciding, *informative):
         by_kind.setdefault(_kind(line, events), line)
     by_message: dict[str, Evidence] = {}
     for line in (*by_kind.values(), *evidence):
@@ -79,7 +79,7 @@ def _proof(
 
 
 def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
-    """Return what is the same for lines that say the same: copies in other logs, and the same message on other nodes."""
+    """Return a key that is equal for equivalent lines: duplicates in other logs, and the same message on other nodes."""
     event = events.get(Source(line.file, line.line))
     if event is None:
         return "".join(re.findall("[A-Za-z]", line.text.rpartition(": ")[2]))
@@ -87,7 +87,7 @@ def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
 
 
 def _pieces(words: str, line: Evidence) -> tuple[str, ...]:
-    """Return `words` as a line has them: whole, or in parts, since a quotation joins the lines of an output with "; "."""
+    """Return the parts of `words` that occur in `line`; a quotation may join several lines with "; "."""
     whole = words.strip().removesuffix("…").strip(" .:")
     if whole and whole in line.text:
         return (whole,)
@@ -96,10 +96,12 @@ def _pieces(words: str, line: Evidence) -> tuple[str, ...]:
 
 
 def _quotations(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines that the finding quotes as a program's words; a symptom that gives the cause knows which decide."""
-    said = [(line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof]
-    yield from _matches([line for line, _ in said], None if finding.claim.faulty else symptom)
-    yield from said
+    """Yield the lines that the finding quotes, with the quoted words; those that match its symptom come first."""
+    quotations = [
+        (line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof
+    ]
+    yield from _matches([line for line, _ in quotations], None if finding.claim.faulty else symptom)
+    yield from quotations
 
 
 def _matches(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
@@ -126,4 +128,6 @@ def _settings(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tupl
     for line in finding.evidence[:1]:
         if Source(line.file, line.line) not in events:
             pairs = _ATTRIBUTE.finditer(line.text)
-            yield from ((line, pair[0]) for pair in pairs if pair[1] not in _NAMING and pair[2] in named)
+            yield from (
+                (line, pair[0]) for pair in pairs if pair[1] not in _IDENTIFYING_ATTRIBUTES and pair[2] in named
+            )

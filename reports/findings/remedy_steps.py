@@ -25,10 +25,10 @@ HEADINGS = {
 THEN_RESTORE = Phrase("Then, to restore the service")
 FURTHER = Phrase("Further steps")
 SHELLS = ("crm", "pcs")
-MILD = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
-OVERVIEW = "$ crm_mon -1"
-# What a command of a verification must show, by its beginning, for those that come without a sentence.
-EXPECTED = {
+MILD_EFFECTS = ("reads", "side effects", "changes")  # a command with any other effect is preceded by a warning
+STATUS_COMMAND = "$ crm_mon -1"
+# The default sentence for a verification command, by the command's prefix.
+EXPECTED_RESULTS = {
     "crm_verify ": Phrase("The configuration must be valid, so this must report no errors:"),
     "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
     "corosync-cfgtool ": Phrase("All links must be connected:"),
@@ -50,7 +50,7 @@ CAPITALS = when_used(
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
 CLEANS_UP = when_used(r"\b(?:cleanup|refresh|crm_failcount)\b")
 NAME = when_used(r"[\w.-]+")
-CLIENTS = (
+NETWORK_CLIENTS = (
     "curl",
     "getent",
     "ipmitool",
@@ -58,15 +58,15 @@ CLIENTS = (
     "ping",
     "ssh-keyscan",
 )  # they ask another machine, such as a fence device
-PLACE = when_used(  # the sentence says itself where
+NAMES_LOCATION = when_used(  # the sentence already says where to run the command
     r"\bon (?:an?|the|that|this|another) (?:\w+ )?(?:nodes?|machines?|sides?)\b|\bfrom another\b|\bwhich node|^where\b",
     re.IGNORECASE,
 )
 EACH_NODE = when_used(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
 
 
-class Advised(Protocol):
-    """What a command of the diagnosis knows of itself."""
+class AdvisedCommand(Protocol):
+    """The attributes of the diagnosis' `Command`, which this layer may not import."""
 
     node: str | None
 
@@ -76,7 +76,7 @@ class Advised(Protocol):
 
     @property
     def side_effect(self) -> str | None:
-        """Its label, if it is meant to show something and can do more."""
+        """A label for the side effect of a command that is mainly meant to read."""
 
     @property
     def tool(self) -> str:
@@ -133,7 +133,7 @@ class RemedyStep(NamedTuple):
 def remedy_steps(
     texts: Iterable[str], nodes: Collection[str], place: str | None = None, resource: str | None = None
 ) -> list[RemedyStep]:
-    """Return the steps that the lines of a remedy make.
+    """Group the sentences and "$ " commands of a remedy into steps.
 
     `nodes` are the names of the cluster's nodes.  Commands run in `place` unless they or their sentence name another.
     The name of a node or of the `resource` is never taken for a placeholder.
@@ -156,14 +156,14 @@ def _verification(finding: Finding) -> list[str]:
     overview: list[str] = []
     is_complete = False
     for before, text in pairwise(("$ ", *finding.verify)):
-        if text.startswith(OVERVIEW) and before.startswith("$ "):
+        if text.startswith(STATUS_COMMAND) and before.startswith("$ "):
             overview = [text]
         elif commands and not text.startswith("$ "):
             is_complete = True
         elif not is_complete:
             (commands if text.startswith("$ ") else sentences).append(text)
     if commands and not sentences:
-        expected = (EXPECTED[start] for start in EXPECTED if commands[0].startswith(f"$ {start}"))
+        expected = (EXPECTED_RESULTS[start] for start in EXPECTED_RESULTS if commands[0].startswith(f"$ {start}"))
         sentences.append(next(expected, Phrase("Check that the fault is gone:")))
     if overview:
         sentences.insert(0, _expected_status(finding))
@@ -184,7 +184,7 @@ def _expected_status(finding: Finding) -> str:
 
 
 def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
-    """Return the steps of a finding's remedy, and the one step of its verification, which repeats commands on their machines."""
+    """Return the steps of a finding's remedy and of its verification; a repeated command keeps its machine."""
     # A finding on fencing has the node that was to be fenced, or that on which the device failed.
     place = None if finding.claim.topic == Topic.FENCING else finding.node
     remedy = remedy_steps(finding.remedy, nodes, place, finding.resource)
@@ -205,13 +205,13 @@ def plan_of(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
     A workaround comes first.  No other step moves, as it may rely on those before it.
     """
     remedy, verification = all_steps(finding, nodes)
-    at_once = [step for step in remedy if _is_among(step, finding.workaround)]
+    workarounds = [step for step in remedy if _is_among(step, finding.workaround)]
     steps = [
-        *(step._replace(kind="restore") for step in at_once),
+        *(step._replace(kind="restore") for step in workarounds),
         *(
-            step._replace(kind="restore" if not at_once and _is_among(step, finding.restore) else "fix")
+            step._replace(kind="restore" if not workarounds and _is_among(step, finding.restore) else "fix")
             for step in remedy
-            if step not in at_once
+            if step not in workarounds
         ),
         *(step._replace(kind="verify") for step in verification),
     ]
@@ -223,7 +223,7 @@ def _is_among(step: RemedyStep, lines: Collection[str]) -> bool:
 
 
 def sections(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
-    """Return each run of steps of one kind with its heading; once a heading would recur, the rest of the remedy is one run."""
+    """Group consecutive steps of one kind under a heading; instead of repeating a heading, use "Further steps"."""
     found: dict[str, list[RemedyStep]] = {}
     for kind, (first, *others) in groupby(steps, lambda step: step.kind):
         heading = THEN_RESTORE if kind == "restore" and first.number > 1 else HEADINGS[kind]
@@ -235,18 +235,18 @@ def sections(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
 def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:
     """Return the first step that restores and the first that fixes, with the steps before them.
 
-    Only a clean-up comes without those, as it does no harm when it is too early: the resource fails again.
+    A clean-up is shown without the earlier steps, since running it too early only makes the resource fail again.
     """
     shown: list[RemedyStep] = []
-    for place, step in enumerate(steps):
+    for index, step in enumerate(steps):
         if step.kind != "verify" and all(step.kind != other.kind for other in shown):
-            shown = [*shown, step] if _is_clean_up(step, steps[:place]) else [*steps[: place + 1]]
+            shown = [*shown, step] if _is_clean_up(step, steps[:index]) else [*steps[: index + 1]]
     return shown
 
 
 def _is_clean_up(step: RemedyStep, before: Iterable[RemedyStep]) -> bool:
     """Return whether a step only cleans up, and follows none that stops, destroys or powers off anything."""
-    is_mild = all(command.effect in MILD for earlier in before for command in earlier.commands)
+    is_mild = all(command.effect in MILD_EFFECTS for earlier in before for command in earlier.commands)
     return is_mild and bool(step.commands) and all(CLEANS_UP.search(command.text) for command in step.commands)
 
 
@@ -258,7 +258,7 @@ def has_alternatives(steps: Iterable[RemedyStep]) -> bool:
 def _commands(
     sentence: str, lines: Sequence[str], nodes: Collection[str], place: str | None, resource: str | None
 ) -> tuple[StepCommand, ...]:
-    advised = [cast("Advised", line) if hasattr(line, "effect") else None for line in lines]
+    advised = [cast("AdvisedCommand", line) if hasattr(line, "effect") else None for line in lines]
     tools = [None if command is None else command.tool for command in advised]
     has_both = set(SHELLS) <= set(tools)
     return tuple(
@@ -278,8 +278,8 @@ def _commands(
     )
 
 
-def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str | None) -> str | None:
-    """Return where to run a command: by itself, its tool, or the nodes that the sentence before it names."""
+def _machine(command: AdvisedCommand, sentence: str, nodes: Collection[str], place: str | None) -> str | None:
+    """Return where to run a command, based on its node, its tool, or the nodes that the preceding sentence names."""
     if command.node:
         return Phrase("on {machine}", machine=command.node)
     if command.tool in CLUSTER_TOOLS:
@@ -293,10 +293,10 @@ def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str
     program = str(command).removeprefix("$ ").partition(" ")[0]
     if command.tool == "fence agent" or program == "corosync-quorumtool":
         return Phrase("on any online node")
-    if PLACE.search(sentence):
+    if NAMES_LOCATION.search(sentence):
         return None
     if place:
         return Phrase("on {machine}", machine=place)
     if program == "corosync-cfgtool":  # it shows only the links of the node on which it runs
         return Phrase("on each node")
-    return Phrase("on any online node") if program in CLIENTS else None
+    return Phrase("on any online node") if program in NETWORK_CLIENTS else None

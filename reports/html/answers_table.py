@@ -1,4 +1,4 @@
-"""The table of resources by nodes: which rows are shown at once, and which row a finding or resource links to."""
+"""The page's table of where each resource may run: which rows are folded, and the link target of each row."""
 
 from ha_report.incident.model.core import base_name
 from ha_report.incident.results.finding import Finding
@@ -11,12 +11,12 @@ class AnswersTable:
     """The rows of the table."""
 
     def __init__(self, answers: ClusterAnswers) -> None:
-        """Fold the resources that simply run, if there are many."""
+        """Split the rows into shown and folded; a long table shows only the resources that are kept from running."""
         rows = answers.resources
         fits = len(rows) <= FEW_RESOURCES and not answers.left_out
         self.shown = tuple(row for row in rows if fits or row.held_back)
         self.folded = tuple(row for row in rows if not (fits or row.held_back))
-        # The inside of a container is a node for its own resource only.
+        # Rows differ in their nodes: a bundle's guest node appears only for the bundled resource.
         self.nodes = tuple(dict.fromkeys(answer.node for row in rows for answer in row.nodes))
         self._ids = {row.resource: f"why-{number}" for number, row in enumerate(rows, 1)}
         self._stopped: dict[str, str] = {}  # also by the name of the group, clone or bundle

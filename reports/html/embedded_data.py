@@ -39,7 +39,7 @@ def data_block(name: str, value: object) -> DataBlock:
 
 def _json_block(name: str, text: str) -> DataBlock:
     if len(text) <= LONG:
-        # Neither "</script" nor "<!--" may stand in a script (HTML, "Restrictions for contents of script elements").
+        # Neither "</script" nor "<!--" may appear in a script (HTML, "Restrictions for contents of script elements").
         return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
     compressed = base64.b64encode(gzip.compress(text.encode(), LEVEL, mtime=0)).decode()
     return DataBlock(name, COMPRESSED, Markup(compressed))  # noqa: S704 -- letters, digits, "+", "/" and "="
@@ -55,22 +55,24 @@ def report_blocks(report: Report, json_fields: dict[str, str] | None = None) -> 
 
 
 def event_columns(report: Report) -> dict[str, Any]:
-    """Return the events by column; rows are in the order of report.json, and after the first `events` come quoted lines.
+    """Return the events by column, in the order of report.json, followed by the rows of quoted lines.
 
-    `whole` has the whole line of each event that a finding quotes, as the search finds that, too.
-    `same` leads from a row to the one that is shown in its place, `graver` gives the severity of a shown row where
-    another log has a higher one, and `key` lists the rows that matter most.
+    Further keys: `events` is the number of real events; `whole` has the full log line of each quoted event, for the
+    search; `same` maps a duplicate row to the row that represents it; `graver` has the severity of such a row if a
+    duplicate has a higher one; `key` lists the most important rows.
     """
     events, copies = report.events.with_rows(report.quoted_rows), report.excerpt.copies
     same = {number: group[0] for group in copies for number in group[1:]}
     quoted = {Source(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
     severities = [*map(SEVERITIES.index, events.severity)]
-    gravest = {group[0]: severities[severest(events, group)] for group in copies}
-    whole = sorted(events.numbers_at(quoted), key=same.__contains__)  # of two quoted copies, that of the row not shown
+    highest_severity = {group[0]: severities[severest(events, group)] for group in copies}
+    quoted_numbers = sorted(
+        events.numbers_at(quoted), key=same.__contains__
+    )  # of two quoted duplicates, the hidden one wins
     return {
         "events": report.events.size,
-        "whole": {same.get(number, number): quoted[events.row(number).source] for number in whole},
-        "time": time_steps(events.time_us),
+        "whole": {same.get(number, number): quoted[events.row(number).source] for number in quoted_numbers},
+        "time": time_deltas(events.time_us),
         "node": column(events.node),
         "kind": column(events.kind),
         "severity": severities,
@@ -80,7 +82,7 @@ def event_columns(report: Report) -> dict[str, Any]:
         "file": column(events.file),
         "line": events.line,
         "same": same,
-        "graver": {number: severity for number, severity in gravest.items() if severity != severities[number]},
+        "graver": {number: severity for number, severity in highest_severity.items() if severity != severities[number]},
         "key": [event.numbers[0] for event in report.excerpt.key],
     }
 
@@ -91,7 +93,7 @@ def column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
     return {"values": list(numbers), "codes": [numbers[value] for value in values]}
 
 
-def time_steps(times_us: Iterable[int | None]) -> list[int | None]:
+def time_deltas(times_us: Iterable[int | None]) -> list[int | None]:
     """Return microseconds since 1970, each as the difference to the time before; null for an unknown time."""
     previous, steps = 0, list[int | None]()
     for now in times_us:

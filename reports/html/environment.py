@@ -23,14 +23,14 @@ TEMPLATES = Path(__file__).parents[1] / "templates"
 
 
 class Asset(NamedTuple):
-    """A style sheet or script as it stands in the page, and the hash by which the policy allows it."""
+    """An inline style sheet or script, with its hash for the Content-Security-Policy."""
 
     text: Markup
     hash: str
 
 
 class TemplateCache(jinja2.FileSystemBytecodeCache):
-    """Keeps compiled templates in __pycache__, as Python does with modules; to compile them takes longer than to render.
+    """Caches compiled templates in __pycache__, since compiling takes longer than rendering.
 
     Jinja's own class fails where the folder cannot be written to or holds a damaged file: here the templates are
     compiled again.  With PYTHONDONTWRITEBYTECODE nothing is written.
@@ -57,7 +57,7 @@ class TemplateCache(jinja2.FileSystemBytecodeCache):
 
 def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.Environment:
     """Return an environment that escapes every value, translates it, and makes control characters visible."""
-    made = jinja2.Environment(
+    jinja = jinja2.Environment(
         loader=jinja2.FileSystemLoader(templates),
         bytecode_cache=TemplateCache(templates),
         autoescape=True,
@@ -66,11 +66,11 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    made.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
-    made.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
-    made.globals |= _gettext_functions(say) | {"language": say.code}
-    made.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text
-    return made
+    jinja.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
+    jinja.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
+    jinja.globals |= _gettext_functions(say) | {"language": say.code}
+    jinja.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text
+    return jinja
 
 
 def rendered(template: jinja2.Template, styles: Sequence[str], scripts: Sequence[str] = (), **values: Any) -> str:
@@ -95,7 +95,7 @@ def printable(value: Any, say: Language = ENGLISH) -> Any:
 
 
 def escaped(value: Any, say: Language = ENGLISH) -> Markup:
-    """Return a value as it stands in the page, for code that writes HTML itself."""
+    """Return a value translated and escaped, for code that writes HTML without a template."""
     return escape(printable(value, say))
 
 

@@ -18,8 +18,8 @@ from reports.text.control_characters import visible
 from reports.text.formatting import clock_text, iso_time, message_text
 from reports.text.language import ENGLISH, Language
 
-# A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
-_PLACE = when_used("\ue000(\\d{1,6})\ue001")
+# Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
+_TIME_PLACEHOLDER = when_used("\ue000(\\d{1,6})\ue001")
 
 
 def number(value: int) -> Markup:
@@ -45,14 +45,14 @@ def phrase(text: str, say: Language = ENGLISH) -> Markup:
 
 
 def in_languages(text: str, say: Language, markup: Callable[[str], Markup]) -> Markup:
-    """Return the parts of a text, each passed through `markup`."""
+    """Return a text translated and passed through `markup`; untranslated parts get lang="en"."""
     if say.code == ENGLISH.code:
         return markup(str(text))
-    whole = Markup()
+    html = Markup()
     for piece in say.pieces(text):
         part = markup(piece.text)
-        whole += gap_behind(whole, piece) + (part if piece.known else Markup('<span lang="en">{}</span>').format(part))
-    return whole
+        html += gap_behind(html, piece) + (part if piece.known else Markup('<span lang="en">{}</span>').format(part))
+    return html
 
 
 def with_code(text: str) -> Markup:
@@ -67,7 +67,7 @@ def with_code(text: str) -> Markup:
 
 
 def message(text: str) -> Markup:
-    """Return a log message; what Pacemaker adds for programs, after "|", is grey."""
+    """Return a log message; the technical details that Pacemaker appends after "|" are grey."""
     shown = message_text(text)
     details = text.lstrip()[len(shown) :]
     if not details.strip():
@@ -84,7 +84,7 @@ def breakable(text: str | None) -> Markup:
 
 
 def unbroken(command: str) -> Markup:
-    """Return a command whose words stay whole; browsers would end a line after a hyphen."""
+    """Return a command marked up so that browsers do not wrap it at a hyphen."""
     words = visible(command).split(" ")
     return Markup(" ").join(
         Markup('<span class="word">{}</span>').format(word) if "-" in word else word for word in words
@@ -108,17 +108,17 @@ def _any_of(words: tuple[str, ...]) -> re.Pattern[str]:
 
 
 def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:
-    """Return what `markup` makes of a text, with each of its times in an element."""
+    """Return `markup(text)` with each time wrapped in a <time> element."""
     times: list[TimeWord] = []
 
-    def place(word: str) -> str:
+    def placeholder(word: str) -> str:
         if not isinstance(word, TimeWord):
             return word
         times.append(word)
         return f"\ue000{len(times) - 1}\ue001"
 
-    marked = markup(with_words(text, place))
-    return Markup(_PLACE.sub(lambda found: _element(found, times), marked)) if times else marked  # noqa: S704 -- escaped by `markup`
+    marked = markup(with_words(text, placeholder))
+    return Markup(_TIME_PLACEHOLDER.sub(lambda found: _element(found, times), marked)) if times else marked  # noqa: S704 -- escaped by `markup`
 
 
 def _element(found: re.Match[str], times: list[TimeWord]) -> str:

@@ -61,7 +61,7 @@ LONGEST_STORY = 14  # steps that are shown without unfolding
 
 
 class FindingsBelow(NamedTuple):
-    """The findings that are no headline, as the page sorts them."""
+    """The findings other than the headlines, grouped as the page shows them."""
 
     shown: list[Finding]  # a line each
     advice: list[Finding]  # on the configuration; all are folded into one line
@@ -99,9 +99,9 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
     printed = partial(escaped, say=say)
     folder = common_folder([entry.path for entry in report.inputs])
     layout = TimelineLayout(report.timeline, row_of_line) if report.timeline else None
-    made = environment(say=say)
+    jinja = environment(say=say)
     # Jinja calls filters faster than functions: what is called for each event, mark or line is a filter.
-    made.filters |= {
+    jinja.filters |= {
         "clock": partial(clock_text, day=day),
         "time": partial(time_element, day=day),
         "local": partial(local, zone=report.zone),
@@ -116,7 +116,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "colour": colour,
         "further_reading": further_reading,
     }
-    made.globals |= {
+    jinja.globals |= {
         "operation": operation_text,
         "layout": layout,
         "answers": AnswersTable(report.answers) if report.answers and report.answers.resources else None,
@@ -138,11 +138,11 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "differences": differences_table(report.differences),
         "most_cards": MOST_CARDS,
     }
-    return made
+    return jinja
 
 
 def findings_below(report: Report) -> FindingsBelow:
-    """Return the findings that are no headline; those to which the headlines link are never left out."""
+    """Return the findings other than the headlines; those that a headline links to are never left out."""
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
     links = set(map(id, (*report.older[:6], *(finding for tab in report.chapters for finding in tab.others[:3]))))
@@ -165,7 +165,7 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
 
 
 def shell_switch(report: Report) -> str | None:
-    """Return the first section with commands for both crm and pcs, which is the place of the switch between them."""
+    """Return the section that gets the crm/pcs switch: the first with commands for both shells."""
     below = findings_below(report)
     for section, findings in (("verdict", report.headlines), ("findings", (*below.shown, *below.advice))):
         for finding in findings:
@@ -180,7 +180,7 @@ def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
 
 
 def risky_settings(report: Report) -> dict[Source, Finding]:
-    """Return the places of settings that findings quote, each with the first such finding."""
+    """Map the source line of each setting that a finding quotes to the first such finding."""
     quoted = {
         Source(line.file, line.line): finding for finding in reversed(report.findings) for line in finding.evidence
     }

@@ -24,10 +24,10 @@ def other_findings(report: Report, say: Language, printed: set[str]) -> Markdown
     """Return the errors below the first, then the titles of the other findings; sentences in `printed` are not repeated."""
     dormant = set(map(id, report.dormant_bugs))
     findings = [entry for entry in report.other_findings if id(entry) not in dormant]
-    whole = [entry for entry in findings if entry.severity == "error" or not entry.claim.is_about_future]
+    detailed = [entry for entry in findings if entry.severity == "error" or not entry.claim.is_about_future]
     texts, length = list[str](), 0
-    for finding in (*whole, *(entry for entry in findings if entry not in whole)):
-        if finding.severity == "notice" or finding not in whole:
+    for finding in (*detailed, *(entry for entry in findings if entry not in detailed)):
+        if finding.severity == "notice" or finding not in detailed:
             texts.append(f"- {prose(short_title(finding.title), say)}\n")
         else:
             texts.append("\n".join(finding_lines(finding, report, say, printed, is_short=True)))
@@ -97,10 +97,15 @@ def cluster(report: Report, say: Language) -> MarkdownSection:
 
 def versions(report: Report, say: Language) -> str:
     """Return the name, the stack and the versions of the cluster in a line."""
-    known = report.cluster
-    quorum = None if known.quorum is None else "yes" if known.quorum else "no"
-    facts = {say("name"): known.name, say("stack"): known.stack, "DC": known.dc, say("quorum"): quorum}
-    facts |= {name.replace("_", " "): version for name, version in known.versions.items()}
+    cluster_facts = report.cluster
+    quorum = {True: "yes", False: "no", None: None}[cluster_facts.quorum]
+    facts = {
+        say("name"): cluster_facts.name,
+        say("stack"): cluster_facts.stack,
+        "DC": cluster_facts.dc,
+        say("quorum"): quorum,
+    }
+    facts |= {name.replace("_", " "): version for name, version in cluster_facts.versions.items()}
     texts = [f"{name} {say(value)}" for name, value in facts.items() if value is not None]
     return prose(Phrase("{label}: {text}", label=Phrase("Cluster"), text="; ".join(texts)), say) if texts else ""
 

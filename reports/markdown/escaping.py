@@ -1,7 +1,7 @@
-"""Text as Markdown: what logs and sentences contain stays text on GitHub and GitLab, and becomes no markup.
+"""Escapes text for Markdown, so that GitHub and GitLab show logs and sentences literally.
 
-GitHub makes links, mentions and emoji of plain text, also inside of words: of `ocf:heartbeat:IPaddr2` it makes a picture
-of a heart. Only code spans are safe from that, so words that would change stand in one, as they were typed.
+GitHub turns plain text into links, mentions and emoji, even inside words: `ocf:heartbeat:IPaddr2` gets a heart emoji.
+Only code spans prevent that, so the affected words are put into code spans.
 """
 
 import re
@@ -15,11 +15,11 @@ from reports.text.language import Language
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
 _SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
-_LIST_OR_RULE = when_used(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the begin of a line
+_LIST_OR_RULE = when_used(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the start of a line
 _QUOTED = when_used(r"(?<!`)`([^`\n]+)`(?!`)")
-_GAPS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
-# @person, #12, GH-12, :heart:, addresses of pages, and a backtick without a partner
-_CHANGED = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
+_SEPARATORS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
+# @person, #12, GH-12, :heart:, URLs, and an unmatched backtick
+_NEEDS_CODE_SPAN = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
 
 
 class MarkdownSection(NamedTuple):
@@ -28,7 +28,7 @@ class MarkdownSection(NamedTuple):
     title: str  # without words from logs, as no Markdown is read in a <summary>
     pieces: Sequence[str]  # each complete in itself: a row, an item of a list, a finding
     head: str = ""  # before the pieces
-    unmade: int = 0  # further pieces, for which there can be no room
+    unmade: int = 0  # the number of further pieces that were not built because they cannot fit
     weight: int = 1  # its share of the room
     is_folded: bool = False
 
@@ -54,7 +54,7 @@ class MarkdownSection(NamedTuple):
 
 
 def size(text: str) -> int:
-    """Return the bytes of a text."""
+    """Return the length of a text in bytes."""
     return len(text.encode(errors="replace"))
 
 
@@ -65,7 +65,7 @@ def table(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> Ma
 
 @lru_cache(maxsize=1024)  # findings of one rule share most of their sentences
 def escaped(text: str) -> str:
-    """Return a text of which Markdown shows every character; its `quoted` parts are code."""
+    """Escape a text so that Markdown shows it literally; its `quoted` parts become code spans."""
     shown = ""
     for number, part in enumerate(_QUOTED.split(one_line(visible(text)))):
         for piece in [code(part)] if number % 2 else _plain(part):
@@ -76,9 +76,9 @@ def escaped(text: str) -> str:
 
 def _plain(text: str) -> Iterator[str]:
     """Yield the words of a text and what is between them."""
-    for word in _GAPS.split(text):
+    for word in _SEPARATORS.split(text):
         if word:
-            yield code(word) if _CHANGED.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
+            yield code(word) if _NEEDS_CODE_SPAN.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
 
 
 def code(text: str) -> str:
@@ -95,7 +95,7 @@ def code_in_cell(text: str) -> str:
 
 
 def fenced(lines: Sequence[str], language: str = "text") -> Iterator[str]:
-    """Yield lines in a code fence that they cannot end."""
+    """Yield lines in a code fence that is longer than any run of backticks in them."""
     fence = "`" * max(3, _longest_run("".join(lines)) + 1)
     yield from (f"{fence}{language}", *lines, fence, "")
 

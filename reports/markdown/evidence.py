@@ -23,26 +23,35 @@ LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
 MOST_CHANGES = 10
 MOST_AGENTS = 10
 _ROUTINE = when_used(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
-_HOLDERS = ("group", "clone", "master", "bundle")
-_FACTS_OF_SET_UP = ("cluster-infrastructure", "cluster-name", "dc-version", "last-lrm-refresh")  # no settings
+_PARENT_KINDS = ("group", "clone", "master", "bundle")
+_AUTOMATIC_PROPERTIES = (
+    "cluster-infrastructure",
+    "cluster-name",
+    "dc-version",
+    "last-lrm-refresh",
+)  # set by the cluster
 
 
 def evidence(report: Report, say: Language) -> MarkdownSection:
-    """Return the proof; the deciding line and what programs said have the lines around them."""
+    """Return the proof section; the deciding line and the quoted messages are shown with their context."""
     verdict = report.verdict
     lines = report.proof(verdict.evidence)
     parts = verdict.finding.parts if verdict.finding else ()
-    said = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
-    looked_up = [line for part in parts for line in part.proof]
-    central = list(dict.fromkeys((*lines.first[:1], *said)))[:MOST_PASSAGES]
-    ordered = dict.fromkeys((*central, *lines.first, *looked_up, *lines.rest))
+    quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
+    cited = [line for part in parts for line in part.proof]
+    with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MOST_PASSAGES]
+    ordered = dict.fromkeys((*with_context, *lines.first, *cited, *lines.rest))
     places = {line[:2] for line in ordered}
     printed: set[tuple[str, int]] = set()
     pieces = []
     for line in ordered:
         if line[:2] not in printed:
-            passage = [each for each in _around(report, line) if each[:2] not in printed] if line in central else []
-            printed.update(each[:2] for each in passage)
+            passage = (
+                [neighbour for neighbour in _around(report, line) if neighbour[:2] not in printed]
+                if line in with_context
+                else []
+            )
+            printed.update(neighbour[:2] for neighbour in passage)
             pieces.append("\n".join(_passage(line, passage, places) if passage[1:] else proof([line], LONGEST_LINE)))
     return MarkdownSection(say("Proof") if verdict.finding else say("Log lines about it"), pieces, weight=4)
 
@@ -76,20 +85,24 @@ def agents(report: Report) -> str | None:
 
 
 def _around(report: Report, line: Evidence) -> list[Evidence]:
-    """Return a line with its neighbours in its file, without Pacemaker's bookkeeping at both ends."""
+    """Return a line with its neighbours, trimming Pacemaker's routine messages at both ends."""
     context = report.contexts.get(line)
     lines = [entry.line for entry in context.lines if entry.line.file == line.file] if context else []
-    telling = [place for place, each in enumerate(lines) if each.line == line.line or not _ROUTINE.search(each.text)]
-    return lines[telling[0] : telling[-1] + 1] if telling else []
+    relevant = [
+        index
+        for index, neighbour in enumerate(lines)
+        if neighbour.line == line.line or not _ROUTINE.search(neighbour.text)
+    ]
+    return lines[relevant[0] : relevant[-1] + 1] if relevant else []
 
 
 def _passage(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str, int]]) -> Iterator[str]:
-    """Yield a line among its neighbours; those of the proof have a mark."""
+    """Yield a code block with a line and its neighbours; lines of the proof are marked with ">"."""
     texts = (
-        f"  > {shortened(each.text, LONGEST_LINE)}"
-        if each[:2] in quoted
-        else f"    {shortened(each.text, LONGEST_NEIGHBOUR)}"
-        for each in lines
+        f"  > {shortened(neighbour.text, LONGEST_LINE)}"
+        if neighbour[:2] in quoted
+        else f"    {shortened(neighbour.text, LONGEST_NEIGHBOUR)}"
+        for neighbour in lines
     )
     return fenced([f"{one_line(line.file)}:{line.line}", *(text[:4] + one_line(text[4:]) for text in texts)])
 
@@ -110,7 +123,7 @@ def differences(report: Report, say: Language) -> MarkdownSection:
 
 
 def changes(report: Report, say: Language) -> MarkdownSection:
-    """Return the latest changes first; those after the failure only follow those before it."""
+    """Return the changes before the failure, then those after it, each with the latest first."""
     finding, day = report.verdict.finding, common_day(report.window)
     limit_us = microseconds(finding.time) + SECOND if finding and finding.time else None
     found = sorted(report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0)))
@@ -123,36 +136,42 @@ def changes(report: Report, say: Language) -> MarkdownSection:
 
 
 def configuration(report: Report, say: Language) -> MarkdownSection:
-    """Return the settings of the resources in trouble, their groups and constraints, the cluster's, then their peers'."""
+    """Return the settings of the affected resources, their parents and constraints, the cluster, and their siblings."""
     finding = report.verdict.finding
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name} if finding else set()
     names |= set() if finding else {group.first.resource for group in report.failure_groups[:1]}
     if finding is None and not names:
         return MarkdownSection("", ())
-    own, peers = set(names), set[str]()
-    for _ in _HOLDERS[:2]:  # a group may be in a clone
+    affected, peers = set(names), set[str]()
+    for _ in _PARENT_KINDS[:2]:  # a group may be in a clone
         for setting in report.settings:
-            if setting.kind in _HOLDERS and setting.subject and not names.isdisjoint(setting.value.split(", ")):
+            if setting.kind in _PARENT_KINDS and setting.subject and not names.isdisjoint(setting.value.split(", ")):
                 names.add(setting.subject)
                 peers.update(setting.value.split(", "))
 
-    def place(setting: ConfigurationRow) -> int | None:
+    def rank(setting: ConfigurationRow) -> int | None:
         subjects = set(setting.subject.split(", ")) if setting.subject else set()
         if not subjects:
-            return None if setting.name in _FACTS_OF_SET_UP else 2
+            return None if setting.name in _AUTOMATIC_PROPERTIES else 2
         is_of_peer = subjects <= peers and setting.kind in ("primitive", "parameter")
-        return 0 if subjects <= own else 1 if subjects & names else 3 if is_of_peer else None
+        if subjects <= affected:
+            return 0
+        if subjects & names:
+            return 1
+        return 3 if is_of_peer else None
 
-    chosen = sorted((each for each in report.settings if place(each) is not None), key=lambda each: place(each) or 0)
+    chosen = sorted(
+        (setting for setting in report.settings if rank(setting) is not None), key=lambda setting: rank(setting) or 0
+    )
     lines = [
-        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting(each), LONGEST_NEIGHBOUR)) for each in run)}"
+        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
         for subject, run in groupby(chosen, lambda setting: setting.subject)
     ]
     return MarkdownSection(say("Configuration"), lines, weight=2)
 
 
 def _setting(setting: ConfigurationRow) -> str:
-    if setting.kind in ("primitive", "template", *_HOLDERS):
+    if setting.kind in ("primitive", "template", *_PARENT_KINDS):
         return f"{setting.kind} {setting.value}"
     if setting.kind == "operation":
         return f"op {setting.name}" + (f": {setting.value}" if setting.value else "")
@@ -160,8 +179,8 @@ def _setting(setting: ConfigurationRow) -> str:
     return f"{setting.name}={setting.value}" if is_pair else setting.value
 
 
-def deciding_files(report: Report) -> str | None:
-    """Return which files would decide the cause of an error; None unless the cause is open."""
+def files_to_attach(report: Report) -> str | None:
+    """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
     verdict, finding = report.verdict, report.verdict.finding
     if finding is None or verdict.severity != "error":
         return None

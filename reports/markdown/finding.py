@@ -7,13 +7,13 @@ from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import further_reading, labelled_parts, short_title
-from reports.findings.remedy_steps import MILD, RemedyStep, StepCommand, plan_of, sections
+from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, plan_of, sections
 from reports.markdown.escaping import escaped, fenced, shortened
 from reports.summary.summary_data import Verdict
 from reports.text.control_characters import one_line
 from reports.text.language import Language
 
-LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
+MAX_TEXT_LENGTH = 2_000  # characters of a log line, and of a sentence, which may quote one
 _BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
@@ -23,7 +23,7 @@ def finding_lines(
 ) -> Iterator[str]:
     """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it.
 
-    A short one has only the first lines of its proof.
+    With `is_short`, only the first lines of the proof are shown.
     """
     printed = set() if printed is None else printed
     yield from (f"## {prose(short_title(finding.title), say)}", "")
@@ -52,11 +52,11 @@ def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Itera
 
 def prose(text: str, say: Language) -> str:
     """Return a text in its language, as Markdown."""
-    return escaped(shortened(say.text(text), LONGEST))
+    return escaped(shortened(say.text(text), MAX_TEXT_LENGTH))
 
 
 def new_sentences(text: str, printed: set[str]) -> str:
-    """Return the sentences of a text that are not in `printed`, to which they are added."""
+    """Return the sentences of `text` that are not yet in `printed`, and add them to it."""
     sentences = _BETWEEN_SENTENCES.split(text)
     new = [sentence for sentence in sentences if sentence not in printed]
     printed.update(sentences)
@@ -64,13 +64,13 @@ def new_sentences(text: str, printed: set[str]) -> str:
 
 
 def certainty(finding: Finding, say: Language) -> str:
-    """Return how grave and how certain a finding is, and the rule that found it."""
+    """Return the line with a finding's severity, confidence and rule."""
     confidence = "cause not known" if finding.claim.lacks_cause else finding.confidence
     words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
     return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
 
 
-def proof(evidence: Iterable[Evidence], longest: int = LONGEST) -> Iterator[str]:
+def proof(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) -> Iterator[str]:
     """Yield log lines in a fence, each below its file and line number."""
     lines = [
         text
@@ -82,7 +82,7 @@ def proof(evidence: Iterable[Evidence], longest: int = LONGEST) -> Iterator[str]
 
 
 def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the lines of each step of the remedy, then of the verification; steps are numbered through."""
+    """Yield the lines of each step of the remedy and the verification, numbered consecutively."""
     number = 0
     for title, steps in sections(plan_of(finding, nodes)):
         heading = [f"**{say.text(title)}**", ""]
@@ -97,7 +97,7 @@ def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set
 def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) -> list[str]:
     """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
     text = prose(step.sentence or "", say)
-    has_risk = any(command.effect not in MILD for command in step.commands)
+    has_risk = any(command.effect not in MILD_EFFECTS for command in step.commands)
     sentence = text if has_risk else new_sentences(text, printed)
     commands = [line for command in step.commands for line in command_lines(command, say)]
     all_commands = "\n".join(commands)
@@ -126,6 +126,6 @@ def references(finding: Finding, say: Language) -> Iterator[str]:
 
 
 def reference(text: str) -> str:
-    """Return a reference; the address of a page at its end, which is from a rule, becomes a link."""
+    """Return a reference as Markdown; a URL at its end stays a link."""
     found = _LINK.search(text)
     return f"{escaped(text[: found.start()])}{' ' * bool(found.start())}{found[0]}" if found else escaped(text)

@@ -21,9 +21,9 @@ Window = tuple[datetime, datetime]
 
 MOST_ROWS, MOST_IN_SECTION = 32, 8
 LONGEST_NAME = 40  # characters of a name in the chart
-SHORTEST_PART = 60  # a calm state that takes less than this part of the time is left out
+SHORTEST_PART = 60  # a normal state that lasts less than 1/60 of the window is left out
 MOST_TICKS = 8
-LETTER, MARGIN, LEAST_PADDING, MOST_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
+CHARACTER_WIDTH, MARGIN, MIN_PADDING, MOST_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
 # Texts of states; "{node}" is the node that runs a resource.
 STATES = {
     "online": "online",
@@ -61,8 +61,8 @@ EVENTS = {
     "lost": "lost",
     "quorum-lost": "quorum lost",
 }
-# In Mermaid these end a text or begin a comment or an entity; their wide forms are letters like others.
-NEUTRAL = str.maketrans(
+# In Mermaid these end a text or begin a comment or an entity; their full-width forms have no meaning.
+LOOKALIKES = str.maketrans(
     {":": "∶", ";": "；", "#": "＃", "%": "％", "<": "＜", ">": "＞", "{": "｛", "}": "｝", "`": "ˋ"}
 )
 # A text must not begin with one of these words.
@@ -116,10 +116,10 @@ def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[t
 
 def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
     """Yield the lines before the first section; a chart has 75 pixels for names unless it asks for more."""
-    padding = min(max(LETTER * max(map(len, names)) + MARGIN, LEAST_PADDING), MOST_PADDING)
+    padding = min(max(CHARACTER_WIDTH * max(map(len, names)) + MARGIN, MIN_PADDING), MOST_PADDING)
     yield f'%%{{init: {{"gantt": {{"leftPadding": {padding}}}}}}}%%'
     yield "gantt"
-    yield f"    title {neutral(title)}"
+    yield f"    title {mermaid_safe(title)}"
     yield "    dateFormat YYYY-MM-DD HH:mm:ss.SSS"
     yield f"    axisFormat {'%H:%M:%S' if window[0].date() == window[1].date() else '%m-%d %H:%M'}"
     yield f"    tickInterval {tick_interval(window[1] - window[0])}"
@@ -140,9 +140,9 @@ def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     bars = joined(row for row in bars if row.is_trouble or row.end - row.begin >= shortest)
     troubles = {row.begin for row in bars if row.is_trouble}
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
-    rows = sorted([*(with_length(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
-    gravest = sorted(rows, key=lambda row: not row.is_trouble)[:MOST_IN_SECTION]
-    return [row for row in rows if row in gravest]
+    rows = sorted([*(with_duration(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
+    kept = sorted(rows, key=lambda row: not row.is_trouble)[:MOST_IN_SECTION]
+    return [row for row in rows if row in kept]
 
 
 def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
@@ -157,22 +157,24 @@ def tags_of(state: str, *, lasts: bool) -> str:
     """Return how a state looks: trouble is red, what is doubtful has a red frame, the rest is grey once it is over."""
     if state in TROUBLE:
         return "crit"
-    return "active, crit" if state in DOUBTFUL else "active" if lasts else "done"
+    if state in DOUBTFUL:
+        return "active, crit"
+    return "active" if lasts else "done"
 
 
 def joined(rows: Iterable[GanttRow]) -> list[GanttRow]:
-    """Return the rows, of neighbours with the same text a single one."""
-    found: list[GanttRow] = []
+    """Merge adjacent rows that have the same text."""
+    merged: list[GanttRow] = []
     for row in rows:
-        if found and found[-1].text == row.text and found[-1].end == row.begin:
-            found[-1] = row._replace(begin=found[-1].begin)
+        if merged and merged[-1].text == row.text and merged[-1].end == row.begin:
+            merged[-1] = row._replace(begin=merged[-1].begin)
         else:
-            found.append(row)
-    return found
+            merged.append(row)
+    return merged
 
 
-def with_length(row: GanttRow, window: Window, say: Language) -> GanttRow:
-    """Return a row; trouble that began and ended within the window with its length."""
+def with_duration(row: GanttRow, window: Window, say: Language) -> GanttRow:
+    """Add the duration to the text of a problem that began and ended within the window."""
     if not row.is_trouble or row.begin == window[0] or row.end == window[1]:
         return row
     length = duration_text(row.begin, row.end)
@@ -183,17 +185,17 @@ def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[
     """Yield the failures within the window; the same failure again and again is a single row."""
     inside = [mark for mark in marks if mark.kind in EVENTS and window[0] <= mark.time <= window[1]]
     for (kind, words), group in groupby(inside, key=lambda mark: (mark.kind, mark.words)):
-        same = list(group)
+        repeats = list(group)
         text = say(EVENTS[kind], **{name: name_of(word) for name, word in words})
-        times = sum(mark.times for mark in same)
+        times = sum(mark.times for mark in repeats)
         if times > 1:
             text = say("{what}, {count} times", what=text, count=f"{times:,}")
-        yield GanttRow(text, "milestone, crit", same[0].time, same[0].time)
+        yield GanttRow(text, "milestone, crit", repeats[0].time, repeats[0].time)
 
 
 def section_name(lane: Lane, say: Language) -> str:
     """Return the name of a row's section."""
-    return neutral(say("partition") if lane.kind == "partitions" else name_of(lane.name)) or "?"
+    return mermaid_safe(say("partition") if lane.kind == "partitions" else name_of(lane.name)) or "?"
 
 
 def line_of(row: GanttRow) -> str:
@@ -201,7 +203,7 @@ def line_of(row: GanttRow) -> str:
     begin, end = (
         time.strftime("%Y-%m-%d %H:%M:%S.") + f"{time.microsecond // 1000:03}" for time in (row.begin, row.end)
     )
-    text = neutral(row.text)
+    text = mermaid_safe(row.text)
     return f"    {'– ' if KEYWORD.match(text) else ''}{text} :{row.tags}, {begin}, {end}"
 
 
@@ -210,6 +212,6 @@ def name_of(text: str) -> str:
     return shortened(one_line(text), LONGEST_NAME)
 
 
-def neutral(text: str) -> str:
+def mermaid_safe(text: str) -> str:
     """Return a text without the characters that have a meaning in Mermaid."""
-    return re.sub(r"\s+", " ", one_line(text).translate(NEUTRAL))
+    return re.sub(r"\s+", " ", one_line(text).translate(LOOKALIKES))

@@ -1,6 +1,6 @@
-"""`report.md`, which "Copy for ticket" gives, too: Markdown that GitHub and GitLab take whole.
+"""Renders `report.md`, also used by "Copy for ticket", within the size limits of GitHub and GitLab.
 
-It is meant to end a ticket: the answer, the cause, the steps and the evidence are visible; the story is folded.
+The state, the cause, the steps and the evidence are visible; the sequence of events is folded.
 """
 
 import re
@@ -17,24 +17,24 @@ from reports.text.language import Language, language_of
 
 __all__ = ("finding_lines", "render")
 
-LONGEST = 60_000  # bytes; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
-LONGEST_TOP = 40_000  # characters of the answer, the explanation and the steps
-FOR_ONE_CAUSE, FOR_EACH_OTHER = 12_000, 4_000  # bytes
-LEAST_EVIDENCE = 4_000  # bytes that are left for the sections, however long the top is
+MAX_BYTES = 60_000  # bytes; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
+MAX_TOP_LENGTH = 40_000  # characters of the answer, the explanation and the steps
+BASE_BUDGET, BUDGET_PER_OTHER_ERROR = 12_000, 4_000  # bytes
+MIN_SECTIONS_BUDGET = 4_000  # bytes that are left for the sections, however long the top is
 
 
 def render(report: Report, language: str = "en") -> str:
     """Return the text of report.md."""
     report, say = report.in_local_time, language_of(language)
     folder = common_folder([entry.path for entry in report.inputs])
-    made = say(
+    origin = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
     )
-    footer = "\n\n".join(filter(None, (details.versions(report, say), made))) + "\n"
+    footer = "\n\n".join(filter(None, (details.versions(report, say), origin))) + "\n"
     printed = set[str]()  # sentences and commands, to print each once
-    top = fitting([*headline(report, say), *explanation(report, say, printed)], say)
+    top = fit_top([*headline(report, say), *explanation(report, say, printed)], say)
     others = sum(finding.severity == "error" for finding in report.other_findings)
-    room = max(min(FOR_ONE_CAUSE + others * FOR_EACH_OTHER, LONGEST) - size(top + footer), LEAST_EVIDENCE)
+    room = max(min(BASE_BUDGET + others * BUDGET_PER_OTHER_ERROR, MAX_BYTES) - size(top + footer), MIN_SECTIONS_BUDGET)
     chart, changes, story = gantt(report, say), evidence.changes(report, say), details.story(report, say)
     sections = [
         evidence.evidence(report, say),
@@ -56,10 +56,10 @@ def render(report: Report, language: str = "en") -> str:
     sections = [
         section._replace(pieces=[without_folder(piece, folder) for piece in section.pieces]) for section in sections
     ]
-    return "".join((without_folder(top, folder), *shared(sections, room, say), footer))
+    return "".join((without_folder(top, folder), *fit_sections(sections, room, say), footer))
 
 
-def shared(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
+def fit_sections(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
     """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
     needs = [size(section.within(room, say)) / section.weight for section in sections]
     weights, texts = sum(section.weight for section in sections), [""] * len(sections)
@@ -70,17 +70,17 @@ def shared(sections: Sequence[MarkdownSection], room: int, say: Language) -> lis
 
 
 def without_folder(text: str, folder: str) -> str:
-    """Return a text with the paths of files, which begin a line or a code span, without the folder of all files."""
+    """Remove the common `folder` from the paths that begin a line or a code span."""
     return re.sub(f"^{re.escape(folder)}|(?<=`){re.escape(folder)}", "", text, flags=re.MULTILINE) if folder else text
 
 
-def fitting(pieces: Iterable[list[str]], say: Language) -> str:
+def fit_top(pieces: Iterable[list[str]], say: Language) -> str:
     """Return pieces as text, as many as fit; each is a list of lines that belong together."""
     texts = ["\n".join(lines) + "\n" for lines in pieces if lines]
     size = 0
     for number, text in enumerate(texts):
         size += len(text)
-        if size > LONGEST_TOP:
+        if size > MAX_TOP_LENGTH:
             more = say.counted(
                 "{count} more is in report.json.", "{count} more are in report.json.", len(texts) - number
             )
@@ -97,15 +97,15 @@ def headline(report: Report, say: Language) -> Iterator[list[str]]:
 
 
 def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the cause, which files would decide an open one, and the steps."""
-    found = report.verdict
-    if found.finding:
-        yield [certainty(found.finding, say), ""]
+    """Yield the cause, the files to attach if it is unknown, and the steps."""
+    verdict = report.verdict
+    if verdict.finding:
+        yield [certainty(verdict.finding, say), ""]
     if agents := evidence.agents(report):
         yield [prose(agents, say), ""]
-    yield from parts(found, say, printed)
-    if deciding := evidence.deciding_files(report):
+    yield from parts(verdict, say, printed)
+    if deciding := evidence.files_to_attach(report):
         yield [prose(deciding, say), ""]
-    if advised := found.finding or found.reminder:
+    if advised := verdict.finding or verdict.reminder:
         yield from remedy(advised, report.node_names, say, printed)
         yield [*references(advised, say)]

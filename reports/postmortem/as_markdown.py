@@ -1,4 +1,4 @@
-"""`postmortem.md`."""
+"""Renders the postmortem as Markdown, for `postmortem.md` and the page's copy button."""
 
 from collections.abc import Iterator
 
@@ -14,7 +14,7 @@ def render(report: Report, language: str = "en") -> str:
 
 
 def text_of(postmortem: Postmortem | None, say: Language) -> str:
-    """Return a postmortem whose times are in the cluster's zone already."""
+    """Return the Markdown for a postmortem whose times are already in the cluster's zone."""
     if postmortem is None:
         return ""
     paragraphs = [f"# {prose(postmortem.title, say)}"]

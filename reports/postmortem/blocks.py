@@ -1,4 +1,4 @@
-"""Makes the paragraphs and lists of the postmortem; each names the facts that it tells."""
+"""Builds the paragraphs and lists of the postmortem, each with the ids of the facts that it states."""
 
 from collections.abc import Iterable
 
@@ -24,7 +24,7 @@ def bullets(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]
         return paragraph(items)
     if rest := items[MOST_ITEMS:]:
         more = Phrase("{count} more entries are omitted", count=f"{len(rest) + 1:,}")
-        items[MOST_ITEMS - 1 :] = [Statement(more, tuple(fact for each in rest for fact in _facts(each)), ())]
+        items[MOST_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _facts(item)), ())]
     return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_facts, items))),)
 
 

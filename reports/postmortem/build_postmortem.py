@@ -1,4 +1,4 @@
-"""Builds the postmortem as plain data: what the facts fill, for readers who do not run the cluster.  It gives no orders."""
+"""Builds the postmortem as plain data: a factual account, without instructions, for readers who do not run the cluster."""
 
 from collections.abc import Iterator, Sequence
 
@@ -16,7 +16,7 @@ from reports.content.excerpts import important_steps, story_step
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
 from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.cause import as_sentence, cause_blocks, has_cause, stated
+from reports.postmortem.cause import as_sentence, cause_blocks, cause_statement, has_cause
 from reports.postmortem.internal_details import without_accounts
 from reports.postmortem.scope import Subject
 from reports.postmortem.sequence import relevant_steps
@@ -25,7 +25,7 @@ MOST_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
 _TRIGGERS = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.FENCING_FAILED)
-_OPEN_MATTERS = (
+_UNRESOLVED_KINDS = (
     FactKind.ABSENT,
     FactKind.SPLIT,
     FactKind.NO_QUORUM,
@@ -33,10 +33,10 @@ _OPEN_MATTERS = (
     FactKind.STANDBY,
     FactKind.MAINTENANCE,
 )
-_OF_RUNS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
-_MEASURES = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
+_RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
+_ACTION_KINDS = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
 _FENCING = Phrase("To fence a server is to force it off, so that another can safely take over.")
-_TERMS = {
+_GLOSSARY = {
     FactKind.FENCED: _FENCING,
     FactKind.FENCING_FAILED: _FENCING,
     FactKind.FENCING_REQUESTED: _FENCING,
@@ -57,7 +57,7 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep])
         Phrase("Impact"): bullets(_impact(subject)),
         Phrase("Timeline"): tuple(_timeline(subject, steps)),
         Phrase("Cause"): tuple(cause_blocks(subject)),
-        Phrase("What was done"): bullets(_done(subject, steps)),
+        Phrase("What was done"): bullets(_actions_taken(subject, steps)),
         Phrase("What remains"): bullets(_remaining(subject, steps)),
     }
     filled = tuple((heading, without_accounts(incident, blocks)) for heading, blocks in sections.items() if blocks)
@@ -85,14 +85,14 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
 
 
 def _opening(subject: Subject) -> Iterator[str | Statement]:
-    """Yield the first thing that went wrong and the cause; only the latter where it tells both."""
+    """Yield the first thing that went wrong and the cause; only the cause if its sentence covers both."""
     finding, first = subject.origin or subject.finding, _first_trouble(subject)
     if finding is None or not has_cause(finding):
         yield first or as_sentence(subject.report.verdict.sentence)
         return
     if first and first.facts[0] not in finding.claim.facts:
         yield first
-    yield from stated(finding)
+    yield from cause_statement(finding)
 
 
 def _first_trouble(subject: Subject) -> Statement | None:
@@ -105,8 +105,8 @@ def _first_trouble(subject: Subject) -> Statement | None:
         return None
     first, clock = troubles[0], clock_of(subject.incident)
     failure = FactKind.FAILED, first.resource, first.detail, first.how
-    same = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
-    return recurred(same, clock) if len(same) > 1 else began(subject.incident, alike(troubles)[0], clock)
+    repeats = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
+    return recurred(repeats, clock) if len(repeats) > 1 else began(subject.incident, alike(troubles)[0], clock)
 
 
 def _period(subject: Subject) -> Iterator[str]:
@@ -133,7 +133,7 @@ def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Postmorte
     yield PostmortemBlock(
         "table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown))
     )
-    notes = [_TERMS[step.facts[0].kind] for step in shown if step.facts[0].kind in _TERMS]
+    notes = [_GLOSSARY[step.facts[0].kind] for step in shown if step.facts[0].kind in _GLOSSARY]
     if any(step.facts[0].kind is FactKind.TICKET or step.facts[0].how == TICKET for step in shown):
         notes.append(Phrase("A ticket is the permission for one site to run a service."))
     if len(shown) < len(steps):
@@ -141,22 +141,22 @@ def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Postmorte
     yield from paragraph(notes)
 
 
-def _done(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Statement]:
+def _actions_taken(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
     first_failure_us = next((fact.time_us for fact in subject.of_kind(*_TRIGGERS)), None)
     later = [step for step in steps if (step.time_us or 0) > (first_failure_us or subject.onset_us or subject.end_us)]
-    last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _OF_RUNS}
+    last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _RUN_KINDS}
     has_recovered = not any(fact.lasts for fact in subject.of_kind(*OUTAGES))
     for step in later:
         final = [fact._replace(follows=None) for fact in step.facts if last_steps.get(fact.resource) is step]
-        if step.facts[0].kind in _MEASURES:
+        if step.facts[0].kind in _ACTION_KINDS:
             yield step.statement
         elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
             yield began(subject.incident, final, None)
 
 
 def _remaining(subject: Subject, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
-    """Yield what is still wrong when the files end.  Of a service that is down, its bans go without saying."""
+    """Yield what is still wrong when the files end; bans are listed only for services that are running."""
     incident, finding = subject.incident, subject.origin or subject.finding
     troubles = list(subject.lasting_outages())
     running = subject.resources - {fact.resource for fact in troubles}
@@ -164,7 +164,7 @@ def _remaining(subject: Subject, steps: Sequence[FactStep]) -> Iterator[str | St
     holds = lasting_of_services(incident, sorted(subject.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
     links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
-    yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_OPEN_MATTERS)], None)
+    yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)
     last_us = max((fact.span[1] for fact in subject.of_kind(FactKind.FAILED)), default=subject.onset_us or 0)
     was_changed = any(step.facts[0].kind is FactKind.CHANGED and (step.time_us or 0) > last_us for step in steps)
     if (troubles or bans or subject.report.state.flapping) and has_cause(finding) and not was_changed:

@@ -7,9 +7,9 @@ from ha_report.incident.operations.failure_wording import exited_with
 from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
-from reports.findings.labelled_parts import reworded, without_clue
+from reports.findings.labelled_parts import reworded, without_quotation
 from reports.postmortem.blocks import paragraph
-from reports.postmortem.internal_details import with_whole_paths, without_source_place
+from reports.postmortem.internal_details import with_full_paths, without_source_location
 from reports.postmortem.scope import Subject
 
 MOST_DETAILS = 2  # sentences
@@ -17,7 +17,7 @@ MOST_OTHER_CAUSES = 2
 
 
 def has_cause(finding: Finding | None) -> bool:
-    """Say whether a finding names a cause that is certain or likely."""
+    """Return whether a finding names a cause that is certain or likely."""
     if finding is None or finding.claim.lacks_cause or finding.confidence == "possible":
         return False
     return not _has_only_exit_status(finding.title)
@@ -41,25 +41,25 @@ def cause_blocks(subject: Subject) -> Iterator[PostmortemBlock]:
     others = _other_causes(subject, finding)[:MOST_OTHER_CAUSES]
     yield from paragraph(_details(subject, finding))
     if not (finding.claim.faulty and _details(subject, finding)):
-        yield from _quotation(subject, without_clue(finding.title))
-    yield from (block for other in others for block in paragraph(stated(other)))
+        yield from _quotation(subject, without_quotation(finding.title))
+    yield from (block for other in others for block in paragraph(cause_statement(other)))
 
 
 def as_sentence(title: str) -> str:
     """Return a title with a full stop, and without an added quotation."""
-    plain = without_clue(title)
+    plain = without_quotation(title)
     return plain if plain.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=plain)
 
 
-def stated(finding: Finding) -> Iterator[str]:
-    """Yield the cause in one sentence, and a reservation unless it is certain."""
-    title = reworded(_without_end(finding), "failed its monitor", Phrase("failed a health check"))
-    yield as_sentence(with_whole_paths(title, finding))
+def cause_statement(finding: Finding) -> Iterator[str]:
+    """Yield the cause in one sentence, followed by a caveat unless it is certain."""
+    title = reworded(_title_without_recovery(finding), "failed its monitor", Phrase("failed a health check"))
+    yield as_sentence(with_full_paths(title, finding))
     if finding.confidence != "certain":
         yield Phrase("This is the most likely cause; the records do not prove it.")
 
 
-def _without_end(finding: Finding) -> str:
+def _title_without_recovery(finding: Finding) -> str:
     """Return a title without its last part, which says by when the trouble was over."""
     title = finding.title
     if finding.claim.over_us is not None and isinstance(title, Phrase) and title.parts:
@@ -86,11 +86,11 @@ def _triggers(subject: Subject) -> list[str]:
 
 
 def _origin(subject: Subject) -> list[str]:
-    """Return the first sentence of the cause that tells a change, after the one on what that brought about."""
+    """Return the first sentence of the cause that reports a change, preceded by the sentence on its effect."""
     sentences = [sentence for part in subject.parts(Aspect.CAUSE) for sentence in _sentences(part.sentence)]
-    for place, sentence in enumerate(sentences):
+    for index, sentence in enumerate(sentences):
         if any(fact.detail and fact.detail in sentence for fact in subject.causing_changes):
-            return sentences[: place + 1][-MOST_DETAILS:]
+            return sentences[: index + 1][-MOST_DETAILS:]
     return []
 
 
@@ -105,20 +105,20 @@ def _quotation(subject: Subject, title: str) -> Iterator[PostmortemBlock]:
     for part in subject.parts(Aspect.SAID)[:1]:
         if part.words and part.words not in title:
             yield from paragraph([Phrase("The error message was:")])
-            yield PostmortemBlock("quotation", ((without_source_place(part.words),),))
+            yield PostmortemBlock("quotation", ((without_source_location(part.words),),))
 
 
 def _other_causes(subject: Subject, first: Finding) -> list[Finding]:
     """Return the errors that explain other facts of the incident by another cause."""
     unexplained = {fact.id for fact in subject.facts} - {*first.claim.facts}
-    found = {_reason(first): first}
+    found = {_cause_key(first): first}
     for other in subject.report.findings:
         is_specific = other.symptom or other.claim.faulty or other.claim.topic is not Topic.FAULT
         is_part = other is subject.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
         if is_part and other.severity == "error" and has_cause(other):
-            found.setdefault(_reason(other), other)
+            found.setdefault(_cause_key(other), other)
     return list(found.values())[1:]
 
 
-def _reason(finding: Finding) -> tuple[str | None, ...]:
+def _cause_key(finding: Finding) -> tuple[str | None, ...]:
     return finding.resource, finding.claim.faulty or finding.symptom or finding.rule

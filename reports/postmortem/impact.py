@@ -1,4 +1,4 @@
-"""What an incident cost: the downtime of each service."""
+"""The postmortem's Impact section: the downtime of each service."""
 
 from collections.abc import Iterator, Sequence
 
@@ -21,29 +21,36 @@ def outages(subject: Subject) -> list[Fact]:
 def impact_statements(subject: Subject) -> Iterator[Statement]:
     """Yield how long each service was down, those with the same length together, then what else affected it."""
     by_service = grouped(outages(subject), lambda fact: fact.resource)
-    ongoing = {name: own[-1] for name, own in by_service.items() if own[-1].lasts and own[-1].begin.earliest_us}
+    ongoing = {
+        name: service_outages[-1]
+        for name, service_outages in by_service.items()
+        if service_outages[-1].lasts and service_outages[-1].begin.earliest_us
+    }
     yield from told(subject.incident, ongoing.values(), clock_of(subject.incident))
-    summed = filter(None, (own[:-1] if name in ongoing else own for name, own in by_service.items()))
-    for same in grouped(summed, lambda own: _downtime_key(subject, own)).values():
-        yield total_downtime(subject.incident, [fact for own in same for fact in own])
+    summed = filter(
+        None,
+        (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
+    )
+    for group in grouped(summed, lambda service_outages: _downtime_key(subject, service_outages)).values():
+        yield total_downtime(subject.incident, [fact for service_outages in group for fact in service_outages])
     doubts = {fact.resource: fact for fact in subject.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
     others = [*subject.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
     yield from told(subject.incident, others, clock_of(subject.incident))
 
 
-def _downtime_key(subject: Subject, own: Sequence[Fact]) -> str:
-    """Return what is the same for services whose sentences would differ only in the name."""
-    return total_downtime(subject.incident, [fact._replace(resource="") for fact in own]).text
+def _downtime_key(subject: Subject, service_outages: Sequence[Fact]) -> str:
+    """Return a key that is equal for services whose downtime sentences differ only in the name."""
+    return total_downtime(subject.incident, [fact._replace(resource="") for fact in service_outages]).text
 
 
 def running_services(subject: Subject) -> list[Fact]:
-    """Return the runs of services that last when the files end."""
+    """Return the RAN facts of the services that are still running when the files end."""
     runs = facts_of(subject.incident, FactKind.RAN)
     return [run for run in runs if run.lasts and serves(subject.incident, run.resource or "")]
 
 
 def is_uninterrupted(subject: Subject) -> bool:
-    """Say whether logs and status together show that the services ran throughout."""
+    """Return whether logs and status together show that the services ran throughout."""
     incident, state, finding = subject.incident, subject.report.state, subject.finding
     is_seen = state.has_status and running_services(subject) and not state.resources_unknown and has_logs(incident)
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)

@@ -1,4 +1,4 @@
-"""What a postmortem is about: the facts of the incident that the headline explains, and of no other."""
+"""Selects the facts that a postmortem covers: those of the incident that the headline explains."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -33,17 +33,17 @@ class Subject:
     @cached_property
     def origin(self) -> Finding | None:
         """The other finding that the headline gives as its cause."""
-        place = self.finding.claim.caused_by if self.finding else None
-        return None if place is None else self.report.findings[place]
+        index = self.finding.claim.caused_by if self.finding else None
+        return None if index is None else self.report.findings[index]
 
     def parts(self, aspect: Aspect) -> list[Part]:
-        """Return the parts of the explanation that have an aspect."""
+        """Return the parts of the explanation with the given aspect."""
         finding = self.origin or self.finding
         return [part for part in (finding.parts if finding else ()) if part.aspect is aspect]
 
     @cached_property
     def facts(self) -> list[Fact]:
-        """What the headline explains and what is still down, with what led to that and followed from it."""
+        """The facts that the headline explains and the ongoing outages, with their causes and effects."""
         explained = _last_episode(with_effects(self.incident, self._explained()))
         outages = (fact for fact in explained if fact.kind in OUTAGES and fact.lasts)
         since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
@@ -56,8 +56,10 @@ class Subject:
             for failure in self._failures_in(fact)
         ]
         facts = with_effects(self.incident, [*known, *causes])
-        own = [fact for fact in facts if fact.kind is FactKind.FAILED or serves(self.incident, fact.resource or "")]
-        return _without_earlier_moves([fact for fact in own if not self._is_intended(fact)])
+        relevant = [
+            fact for fact in facts if fact.kind is FactKind.FAILED or serves(self.incident, fact.resource or "")
+        ]
+        return _without_earlier_moves([fact for fact in relevant if not self._is_intended(fact)])
 
     def _is_intended(self, fact: Fact) -> bool:
         stopped = self.report.state.stopped_as_configured
@@ -85,7 +87,7 @@ class Subject:
         return (failure for failure in failures if order_of(failure) >= order_of(outage))
 
     def _explained(self) -> Iterator[Fact]:
-        """Yield the facts that the findings name; for one that names none, the troubles at its time."""
+        """Yield the facts that the findings claim; if a finding claims none, the failures and outages at its time."""
         for finding in filter(None, (self.finding, self.origin)):
             yield from (fact_with_id(self.incident, fact_id) for fact_id in finding.claim.facts)
             if finding.time and not finding.claim.facts:
@@ -124,7 +126,7 @@ class Subject:
         return max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
 
     def covers(self, time_us: int | None) -> bool:
-        """Say whether a time belongs to the incident."""
+        """Return whether a time belongs to the incident."""
         return time_us is not None and self.onset_us is not None and self.onset_us <= time_us <= self.end_us
 
 
@@ -137,14 +139,12 @@ def _without_earlier_moves(facts: Sequence[Fact]) -> list[Fact]:
 
 
 def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
-    """Return the facts after the last long calm: a finding also counts equal failures of earlier days."""
+    """Return the facts after the last long quiet period, since a finding also covers equal failures of earlier days."""
     first, end_us = 0, 0
-    for place, fact in enumerate(facts):
+    for index, fact in enumerate(facts):
         if fact.time_us is not None and fact.kind in _TROUBLES:
-            first = (
-                place
-                if end_us and (fact.span[0] if fact.kind in OUTAGES else fact.time_us) - end_us > CHAPTERS_APART
-                else first
-            )
+            begin_us = fact.span[0] if fact.kind in OUTAGES else fact.time_us
+            if end_us and begin_us - end_us > CHAPTERS_APART:
+                first = index
             end_us = max(end_us, fact.span[1])
     return facts[first:]

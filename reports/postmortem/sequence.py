@@ -19,7 +19,7 @@ from reports.postmortem.scope import Subject
 
 _INTERNAL = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
 _DECISIONS = (FactKind.CHANGED, FactKind.STANDBY)
-_OF_WHOLE_CLUSTER = (
+_CLUSTER_WIDE_KINDS = (
     FactKind.ABSENT,
     FactKind.SPLIT,
     FactKind.NO_QUORUM,
@@ -30,30 +30,33 @@ _OF_WHOLE_CLUSTER = (
 
 
 def relevant_steps(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
-    """Return the change that led to the incident, its own facts, and what else happened to its services and nodes."""
-    own = {fact.id for fact in subject.facts}
+    """Return the steps on the incident's trigger, its facts, and other events of its services and nodes."""
+    relevant_ids = {fact.id for fact in subject.facts}
     hidden = (*_INTERNAL, FactKind.FENCING_REQUESTED) if subject.of_kind(*FENCING_RESULTS) else _INTERNAL
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
     shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(subject, step)]
-    own |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
-    own |= _repairs(subject)
+    relevant_ids |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
+    relevant_ids |= _repairs(subject)
     steps = [
         _with_outcome(subject, step)
         for step in shown
-        if any(fact.id in own or (subject.covers(step.time_us) and _concerns(subject, fact)) for fact in step.facts)
+        if any(
+            fact.id in relevant_ids or (subject.covers(step.time_us) and _concerns(subject, fact))
+            for fact in step.facts
+        )
     ]
-    return sorted([*_untold_causes(subject, steps), *steps], key=lambda step: step.time_us or 0)
+    return sorted([*_missing_cause_steps(subject, steps), *steps], key=lambda step: step.time_us or 0)
 
 
-def _untold_causes(subject: Subject, steps: Sequence[FactStep]) -> list[FactStep]:
+def _missing_cause_steps(subject: Subject, steps: Sequence[FactStep]) -> list[FactStep]:
     """Return a step for each change that belongs to the cause and is in none of `steps`."""
-    told = {fact.id for step in steps for fact in step.facts}
-    untold = (fact for fact in subject.causing_changes if fact.id not in told)
-    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in untold]
+    covered_ids = {fact.id for step in steps for fact in step.facts}
+    missing = (fact for fact in subject.causing_changes if fact.id not in covered_ids)
+    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in missing]
 
 
 def _with_outcome(subject: Subject, step: FactStep) -> FactStep:
-    """Return a clean-up that did not help as the retry that it was, so that nobody takes it for a repair."""
+    """Reword a clean-up that was followed by another failure as a failed retry, so that it does not read as a repair."""
     cleaned = {fact.resource for fact in step.facts if fact.kind is FactKind.CLEANED_UP}
     failures = subject.of_kind(FactKind.FAILED) if cleaned else []
     later = (fact for fact in failures if ((fact.end or fact.begin).time_us or 0) > (step.time_us or 0))
@@ -63,7 +66,7 @@ def _with_outcome(subject: Subject, step: FactStep) -> FactStep:
 
 
 def _triggers(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
-    """Return the last change that the explanation names, the request that stopped a service, and what left it no node."""
+    """Return the last change that the explanation cites, a request that stopped a service, and standbys that keep it down."""
     named = {(line.file, line.line) for part in subject.parts(Aspect.CHANGED) for line in part.proof}
     onset_us = subject.onset_us or subject.end_us
     changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
@@ -79,7 +82,7 @@ def _triggers(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
 
 
 def _is_half_joined(subject: Subject, step: FactStep) -> bool:
-    """Say whether a node's cluster failed as it came back: corosync can join while Pacemaker does not start."""
+    """Return whether a node's rejoin was incomplete: corosync can join while Pacemaker fails to start."""
     finding = subject.finding
     if step.kind != "back" or finding is None or finding.time is None or finding.resource or finding.claim.over_us:
         return False
@@ -87,7 +90,7 @@ def _is_half_joined(subject: Subject, step: FactStep) -> bool:
 
 
 def _repairs(subject: Subject) -> set[str]:
-    """Return the ids of the edits and package changes during an outage that then ended; a mere new ctime is none."""
+    """Return the ids of the edits and package changes during an outage that then ended; a new ctime does not count."""
     end_us = max((fact.span[1] for fact in subject.of_kind(*OUTAGES) if not fact.lasts), default=0)
     return {
         fact.id
@@ -104,4 +107,4 @@ def _concerns(subject: Subject, fact: Fact) -> bool:
         return False
     if fact.resource:
         return not subject.resources.isdisjoint(primitives_in(subject.incident, fact.resource))
-    return fact.kind is FactKind.CHANGED or fact.kind in _OF_WHOLE_CLUSTER
+    return fact.kind is FactKind.CHANGED or fact.kind in _CLUSTER_WIDE_KINDS

@@ -1,4 +1,4 @@
-"""Builds the summary, which is all that the short outputs show, and the beginning of a report."""
+"""Builds the summary: the data for the short outputs, which the full report extends."""
 
 from collections.abc import Iterable, Sequence
 
@@ -14,12 +14,15 @@ from reports.content.node_cards import node_names
 from reports.summary.headline import chapter_tabs, verdict_of
 from reports.summary.healthy_headline import has_logs
 from reports.summary.remaining_risks import other_causes, safety_parts
-from reports.summary.state_lines import answer_of
+from reports.summary.state_lines import state_lines_of
 from reports.summary.summary_data import AnswerPart, FailureGroup, Summary, Verdict
 
 
 def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str, quotes: bool = True) -> Summary:
-    """Return the summary; `findings` are in their order, the root cause first.  Without `quotes` no proof is sorted."""
+    """Return the summary of `findings`, which are ranked with the root cause first.
+
+    If `quotes` is false, the evidence lines are not put in display order.
+    """
     summary = summary_as_read(incident, findings, version)
     if quotes:
         from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
@@ -29,13 +32,13 @@ def build_summary(incident: Incident, findings: Sequence[Finding], *, version: s
 
 
 def summary_as_read(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
-    """Return the summary without proofs, and with the numbers that lines have in the texts that were read."""
+    """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
     window, state = (utc(begin), utc(end)), present_state(incident)
     verdict = verdict_of(incident, findings, failure_groups, state)
     tabs = chapter_tabs(incident, findings, verdict)
-    answer = answer_of(
+    answer = state_lines_of(
         incident,
         state,
         has_failures=bool(failure_groups) or verdict.finding is not None,
@@ -69,7 +72,7 @@ def _running(incident: Incident) -> tuple[tuple[str, bool], ...]:
 
 
 def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
-    """Return whether the cluster runs the resource of an error on the node that the error names."""
+    """Return whether the resource of the leading error is running on the node where it failed."""
     finding = verdict.finding
     if finding is None or finding.severity != "error" or finding.resource is None:
         return False

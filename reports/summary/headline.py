@@ -1,6 +1,6 @@
-"""The headline of the report: what failed, where and why; or that nothing failed, and how far the data can show that.
+"""Chooses the headline of the report: what failed, where and why, or that no failure was found.
 
-Of several incidents each has a tab with its own headline: that of the report first, then the others, the latest first.
+If there are several incidents, each gets a tab with its own headline: the leading one, then the others, latest first.
 """
 
 from collections.abc import Sequence
@@ -33,8 +33,8 @@ def verdict_of(
     recent = [finding for finding in findings if finding not in outdated]
     if any(finding.severity == "error" for finding in recent):
         return error_verdict(incident, recent[0])
-    over = [finding for finding in recent if finding.claim.topic == Topic.OLD_RECORD]
-    explained = {(finding.resource, finding.node) for finding in (*over, *outdated)}
+    old_records = [finding for finding in recent if finding.claim.topic == Topic.OLD_RECORD]
+    explained = {(finding.resource, finding.node) for finding in (*old_records, *outdated)}
     current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
     if current:
         from reports.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
@@ -46,8 +46,8 @@ def verdict_of(
         return no_failure
     first = recent[0]
     is_node_down = first.node in {node.name for node in state.members.down}
-    is_news = not (no_failure.is_healthy or problems or is_long_over(incident, first))
-    leads = first.severity == "warning" or is_node_down or is_news or (over and failure_groups)
+    is_noteworthy = not (no_failure.is_healthy or problems or is_long_over(incident, first))
+    leads = first.severity == "warning" or is_node_down or is_noteworthy or (old_records and failure_groups)
     return finding_verdict(first) if leads else no_failure
 
 
@@ -59,7 +59,7 @@ def is_long_over(incident: Incident, finding: Finding) -> bool:
 
 
 def error_verdict(incident: Incident, finding: Finding) -> Verdict:
-    """Return an error as the verdict; of a resource that only failed to start on one more node, it says first where it runs."""
+    """Return an error as the verdict; if a resource failed to start but runs elsewhere, the headline says so first."""
     verdict = finding_verdict(finding)
     running = whereabouts(incident, finding.resource).running if finding.resource and finding.node else ()
     if not running or finding.node in running:
@@ -76,16 +76,20 @@ def finding_verdict(finding: Finding) -> Verdict:
 
 def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[ChapterTab, ...]:
     """Return a tab for each incident; none if there is only one."""
-    found = chapters(incident, findings)
-    lead = next((chapter for chapter in found if any(entry is verdict.finding for entry in chapter.findings)), None)
-    others = [chapter for chapter in reversed(found) if chapter is not lead]
+    all_chapters = chapters(incident, findings)
+    lead = next(
+        (chapter for chapter in all_chapters if any(entry is verdict.finding for entry in chapter.findings)), None
+    )
+    others = [chapter for chapter in reversed(all_chapters) if chapter is not lead]
     recent = [chapter for chapter in others if not all(is_outdated(incident, finding) for finding in chapter.findings)]
     if verdict.finding is None or not recent:
         return ()
     elsewhere = {id(finding) for chapter in others for finding in chapter.findings} | {id(verdict.finding)}
-    together = tuple(finding for finding in findings if finding.severity == "error" and id(finding) not in elsewhere)
+    concurrent_errors = tuple(
+        finding for finding in findings if finding.severity == "error" and id(finding) not in elsewhere
+    )
     return (
-        tab(verdict.finding, verdict, together, lead),
+        tab(verdict.finding, verdict, concurrent_errors, lead),
         *(
             tab(chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter)
             for chapter in recent[: MOST_TABS - 1]
@@ -94,7 +98,7 @@ def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdi
 
 
 def tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
-    """Return the tab of an incident; without a `chapter`, nobody knows when it was."""
+    """Return the tab of an incident; without a `chapter` its time span is unknown."""
     begin, end = (chapter.begin_us - AROUND_INCIDENT, chapter.end_us + AROUND_INCIDENT) if chapter else (None, None)
     return ChapterTab(name_of(finding), finding.time, utc(begin), utc(end), verdict, others)
 

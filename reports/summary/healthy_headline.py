@@ -1,4 +1,4 @@
-"""The headline where no operation failed: that the cluster is healthy, or how far the files can show it."""
+"""Builds the headline for a report without failures: the cluster is healthy, or the files show no failure."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
@@ -19,7 +19,7 @@ from reports.summary.state_lines import count_parts
 from reports.summary.summary_data import Verdict
 from reports.text.formatting import list_text, window_text
 
-LIMIT = Phrase("There may be failures that these files do not cover.")
+COVERAGE_CAVEAT = Phrase("There may be failures that these files do not cover.")
 COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}
 NO_FAILURE = ("No failed operation found in {count} file", "No failed operation found in {count} files")
 NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in {count} files")
@@ -28,13 +28,15 @@ NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in
 def no_failure_verdict(
     incident: Incident, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
 ) -> Verdict:
-    """Return that nothing failed, as far as the files can show it; `problems` are sentences on what speaks against it."""
+    """Return the verdict that no failure was found; `problems` are sentences on signs of trouble nonetheless."""
     read = [entry for entry in incident.inputs if not entry.skipped]
     if not problems and is_healthy(state, findings):
         return healthy_verdict(incident, findings, read, state)
     about_cluster = incident.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
     sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
-    if not about_cluster and any(known.resources or known.nodes for known in configurations(incident)):
+    if not about_cluster and any(
+        configuration.resources or configuration.nodes for configuration in configurations(incident)
+    ):
         sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
     if not read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
@@ -48,7 +50,7 @@ def no_failure_verdict(
             *coverage(incident, read),
             *log_problems(severities),
             *other_findings(findings),
-            LIMIT,
+            COVERAGE_CAVEAT,
         ]
     )
     return Verdict(sentence, "warning" if is_doubtful else "notice", None, cause, None)
@@ -80,7 +82,10 @@ def healthy_verdict(
     ]
     cause = Phrase.joined(
         [
-            *(Phrase("{title}. {cause}", title=each.title, cause=_in_short(each)) for each in changes[:1]),
+            *(
+                Phrase("{title}. {cause}", title=finding.title, cause=_short_explanation(finding))
+                for finding in changes[:1]
+            ),
             *disabled_resources(incident),
             *coverage(incident, read),
         ]
@@ -92,13 +97,15 @@ def healthy_verdict(
     )
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     of_nodes = (finding for finding in held if finding.node in state.members.standby)
-    of_services = (each for each in held if each.resource and not history_of(incident).unwanted_now(each.resource))
+    of_services = (
+        finding for finding in held if finding.resource and not history_of(incident).unwanted_now(finding.resource)
+    )
     reminder = next(chain(of_nodes, of_services), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
-def _in_short(finding: Finding) -> str:
-    """Return the cause of a finding, and the end of what followed."""
+def _short_explanation(finding: Finding) -> str:
+    """Return the cause of a finding and the last sentence on its impact."""
     parts = [part for group in labelled_parts(finding) for part in group.parts]
     causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
     effects = [
@@ -110,7 +117,7 @@ def _in_short(finding: Finding) -> str:
 
 
 def has_logs(incident: Incident) -> bool:
-    """Return whether a log of the cluster covers any of the period; a status forgets failures at a clean-up."""
+    """Return whether a cluster log covers any of the period; a status alone omits failures that were cleaned up."""
     return any(entry.logs(*incident.window_us) for entry in incident.inputs)
 
 
@@ -153,7 +160,7 @@ def snapshot_problems(incident: Incident) -> Iterator[str]:
 
 
 def counted_failures(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
-    """Yield the fail counts of failures that no file shows; those of the resources and nodes in `explained` are known."""
+    """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
     counts = [
         Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
         for count in incident.fail_counts
@@ -177,13 +184,15 @@ def log_problems(severities: Counter[str]) -> Iterator[str]:
         yield Phrase("The logs contain {lines}.", lines=list_text(lines))
 
 
-def other_findings(found: Sequence[Finding]) -> Iterator[str]:
-    """Yield how many findings all outputs list."""
-    if findings := [each for each in found if each.claim.topic is not Topic.KNOWN_BUG or each.severity != "notice"]:
+def other_findings(findings: Sequence[Finding]) -> Iterator[str]:
+    """Yield a sentence with the number of findings that are listed below the headline."""
+    if listed := [
+        finding for finding in findings if finding.claim.topic is not Topic.KNOWN_BUG or finding.severity != "notice"
+    ]:
         yield Phrase.counted(
             "{count} finding is listed below.",
             "{count} findings are listed below.",
-            len(findings),
+            len(listed),
         )
 
 

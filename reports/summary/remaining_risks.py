@@ -1,4 +1,4 @@
-"""What the first screen says besides the state and the headline: what is still safe, what is not, and further causes."""
+"""Builds the extra lines of the first screen: what still runs, which redundancy is lost, and further causes."""
 
 from collections.abc import Iterator, Sequence
 
@@ -39,7 +39,7 @@ def _promoted(incident: Incident) -> list[str]:
 
 
 def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
-    """Yield the services that run whole; plain clones are left out, as they mostly support the others."""
+    """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     if not state.has_trouble or any(outage.trouble == "not monitored" for outage in state.outages):
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
@@ -48,8 +48,8 @@ def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
     names = dict.fromkeys(base_name(row.id) for row in incident.resources)
     running = (name for name in names if name not in left_out and whereabouts(incident, name).running)
     services = (group.id if (group := group_of(incident, name)) else name for name in running if serves(incident, name))
-    if whole := [name for name in dict.fromkeys(services) if name not in affected]:
-        yield AnswerPart("good", Phrase("Still running"), list_text(whole))
+    if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
+        yield AnswerPart("good", Phrase("Still running"), list_text(unaffected))
 
 
 def _fencing(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
@@ -72,7 +72,7 @@ def _replicas(incident: Incident) -> Iterator[AnswerPart]:
 
 
 def _lacks_replica(incident: Incident, name: str) -> bool:
-    """Say whether each other instance is stopped, has failed, or has a negative promotion score."""
+    """Return whether each other instance is stopped, has failed, or has a negative promotion score."""
     instances = states_of(incident, name)
     running = (row for row in instances if row.runs and not row.failed)
     scores = ((row, incident.attributes.get(row.node or "", {}).get(f"master-{name}", "")) for row in running)
@@ -80,8 +80,8 @@ def _lacks_replica(incident: Incident, name: str) -> bool:
 
 
 def _quorum(incident: Incident) -> Iterator[AnswerPart]:
-    """Yield that votes are missing, and that one fewer would be no majority."""
-    for facts in [each for each in stack_facts(incident) if each.quorate and each.total_votes][-1:]:
+    """Yield a warning if votes are missing and the loss of one more would cost quorum."""
+    for facts in [stack for stack in stack_facts(incident) if stack.quorate and stack.total_votes][-1:]:
         votes, expected = facts.total_votes or 0, facts.expected_votes or 0
         if votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))

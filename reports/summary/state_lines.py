@@ -1,4 +1,4 @@
-"""The answer above the headline: what is down and since when, what recovered, and how many nodes are online."""
+"""Builds the state lines above the headline: what is down and since when, what recovered, and node counts."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -27,8 +27,8 @@ LABELS = {
     "not monitored": Phrase("May be down, not monitored"),
     "unsure": Phrase("May be down"),
 }
-CERTAIN = ("down", "runs twice", "not promoted")
-FEW = 3  # names, each of which can have its own time
+CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
+MAX_NAMES_WITH_TIMES = 3
 _KINDS = {
     "down": (FactKind.DOWN,),
     "runs twice": (FactKind.RAN_TWICE,),
@@ -41,7 +41,7 @@ NOTHING_FAILED = Phrase("nothing failed in this period")
 NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
 
 
-def answer_of(
+def state_lines_of(
     incident: Incident,
     state: ServiceState,
     *,
@@ -52,22 +52,22 @@ def answer_of(
     has_logs: bool = True,
     has_reminder: bool = False,
 ) -> tuple[AnswerPart, ...]:
-    """Return the parts of the answer, the gravest first.
+    """Return the state lines, the most severe first.
 
-    The headline of a healthy cluster has the numbers already.  It is not sure that nothing is down where the headline is
-    about a service that the cluster considers healthy.
+    A healthy cluster gets no counts, as its headline has them.  `is_sure` is false if the headline reports an error of
+    a service that the cluster considers healthy.
     """
     if is_healthy:
         is_done = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
-        nothing = AnswerPart("good", text, None, _running(incident))
+        nothing = AnswerPart("good", text, None, _running_fact_ids(incident))
         interrupted = recovered_parts(incident, state, Phrase("Interrupted"))
         return (nothing, *disabled_parts(incident, state), *interrupted, *source_parts(incident, state))
     return (
         *outage_parts(incident, state.outages),
         *node_parts(incident, state.members.down),
-        *weak_parts(incident, state),
-        *calm_parts(incident, state, is_sure=is_sure),
+        *degraded_parts(incident, state),
+        *overall_parts(incident, state, is_sure=is_sure),
         *count_parts(incident, state),
         *recovered_parts(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
         *(() if has_failures or state.has_trouble else nothing_failed(state, has_logs=has_logs)),
@@ -79,7 +79,7 @@ def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[Answ
     """Yield the services in trouble, a part for each kind of trouble."""
     for trouble, label in LABELS.items():
         if facts := {outage.name: _facts_of(incident, outage) for outage in outages if outage.trouble == trouble}:
-            yield _with_times(incident, "bad" if trouble in CERTAIN else "doubtful", label, facts)
+            yield _with_times(incident, "bad" if trouble in CERTAIN_TROUBLES else "doubtful", label, facts)
 
 
 def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
@@ -90,15 +90,15 @@ def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
 
 
 def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[AnswerPart]:
-    """Yield the nodes that are down, and those that others lost."""
+    """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
     for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (node.name for node in nodes if node.is_known is is_known)
         if facts := {name: lasting_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
             yield _with_times(incident, "bad", label, facts)
 
 
-def weak_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
-    """Yield the services that run, but fail again and again or lack instances."""
+def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the services that are flapping, and the clones that lack instances."""
     flapping = [
         Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
         for service in state.flapping
@@ -118,21 +118,23 @@ def weak_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
 
 
 def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> AnswerPart:
-    """Return names with the time since when their facts hold.  One time stands for all only if all have it."""
-    begins = {name: begin for name, own in facts.items() if (begin := _begin_of(incident, own))}
+    """Return a line that lists the names in `facts` with their start times; a common time is given once."""
+    begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
     times = sorted(begin.latest_us or 0 for begin in begins.values())
     names, clock = list_text(list(facts)), clock_of(incident)
     if not begins:
         text = names
     elif len(begins) == len(facts) and times[-1] - times[0] <= ABOUT:
         text = Phrase("{names}, {since}", names=names, since=since_all([*begins.values()], clock))
-    elif len(facts) <= FEW:
-        each = (Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts)
-        text = Phrase.joined(each, ", ")
+    elif len(facts) <= MAX_NAMES_WITH_TIMES:
+        names_with_times = (
+            Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts
+        )
+        text = Phrase.joined(names_with_times, ", ")
     else:
         first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
         text = Phrase("{names}, some {since}", names=names, since=since(first, clock))
-    return AnswerPart(kind, label, text, ids_of(fact for own in facts.values() for fact in own))
+    return AnswerPart(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
 
 
 def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
@@ -141,7 +143,9 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     if first is None or first.time_us is None:
         return None
     is_status = any(
-        abs((each.time_us or 0) - first.time_us) < SECOND for each in incident.snapshots if each.format != "cib"
+        abs((snapshot.time_us or 0) - first.time_us) < SECOND
+        for snapshot in incident.snapshots
+        if snapshot.format != "cib"
     )
     is_last = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
     if first.begin.earliest_us is None and first.follows is None and is_status and is_last:
@@ -149,8 +153,8 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     return Bounds(first.begin.earliest_us or 0, first.time_us)
 
 
-def calm_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
-    """Yield that nothing is down, or that the files do not show it."""
+def overall_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
+    """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
         yield AnswerPart(
@@ -165,19 +169,19 @@ def calm_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Ite
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
         yield AnswerPart("doubtful", LABELS["down"], text)
     elif state.fence_devices_down:
-        yield _stopped(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
-        yield AnswerPart("good", Phrase("No service is down"), None, _running(incident))
+        yield _stopped_part(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield AnswerPart("good", Phrase("No service is down"), None, _running_fact_ids(incident))
     else:
-        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None, _running(incident))
+        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None, _running_fact_ids(incident))
 
 
 def is_state_unknown(state: ServiceState) -> bool:
-    """Return whether no whole status shows the nodes or the resources."""
+    """Return whether the files lack a complete status output that lists nodes or resources."""
     return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))
 
 
 def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
-    """Return that nothing is down; on a node in maintenance mode, nobody would notice."""
+    """Return "Nothing is down", or a weaker sentence if an outage could go unnoticed."""
     is_watched = not (state.in_maintenance and state.resources_unknown)
     return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
 
@@ -192,28 +196,28 @@ def count_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
             Phrase("{count} of {all} resources known to be running", **resources)
-            if state.resources_unknown or any(outage.trouble not in CERTAIN for outage in state.outages)
+            if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages)
             else Phrase("{count} of {all} resources running", **resources)
         )
-        yield from () if members.is_split else [AnswerPart("plain", None, text, _running(incident))]
+        yield from () if members.is_split else [AnswerPart("plain", None, text, _running_fact_ids(incident))]
     yield from disabled_parts(incident, state)
 
 
 def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
-        yield _stopped(incident, "plain", Phrase("Disabled"), state.disabled)
+        yield _stopped_part(incident, "plain", Phrase("Disabled"), state.disabled)
     if state.stopped_as_configured:
-        yield _stopped(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
+        yield _stopped_part(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
 
 
-def _stopped(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:
+def _stopped_part(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:
     return AnswerPart(
         kind, label, list_text(names), ids_of(lasting_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
     )
 
 
-def _running(incident: Incident) -> tuple[str, ...]:
+def _running_fact_ids(incident: Incident) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
     runs = {(run.resource, run.node): run for run in facts_of(incident, FactKind.RAN)}
     unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
@@ -239,32 +243,57 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
 
 
 def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
-    """Yield the services that were down and run again, and apart from them those that only a request interrupted."""
+    """Yield the services that were down and run again; requested interruptions get a separate line."""
     for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
         names = (recovery.name for recovery in state.recoveries if recovery.is_requested is is_requested)
-        if by_name := {name: own for name in names if (own := _interruptions_of(incident, name))}:
-            facts = ids_of(fact for own in by_name.values() for each in own for fact in each.outages)
+        if by_name := {
+            name: service_interruptions
+            for name in names
+            if (service_interruptions := _interruptions_of(incident, name))
+        }:
+            facts = ids_of(
+                fact
+                for service_interruptions in by_name.values()
+                for interruption in service_interruptions
+                for fact in interruption.outages
+            )
             yield AnswerPart("plain", heading, _with_lengths(incident, by_name), facts)
 
 
 def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
     """Return services with the length and time of their longest interruption."""
-    every = [each for own in by_name.values() for each in own]
-    longest = max(every, key=_likely_length).whole
+    all_interruptions = [
+        interruption for service_interruptions in by_name.values() for interruption in service_interruptions
+    ]
+    longest = max(all_interruptions, key=_likely_length).whole
     time = clock_of(incident)(longest.time_us or 0)  # it was surely down then
     words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
-    if len({(for_how_long(each.whole.length), (each.whole.time_us or 0) // SECOND) for each in every}) == 1:
+    if (
+        len(
+            {
+                (for_how_long(interruption.whole.length), (interruption.whole.time_us or 0) // SECOND)
+                for interruption in all_interruptions
+            }
+        )
+        == 1
+    ):
         return Phrase("{names}, {length|} around {time}", **words)
     if len(by_name) == 1:
-        return Phrase("{names}, {often}, the longest {length|} around {time}", often=how_often(len(every)), **words)
+        return Phrase(
+            "{names}, {often}, the longest {length|} around {time}", often=how_often(len(all_interruptions)), **words
+        )
     return Phrase("{names}, the longest {length|} around {time}", **words)
 
 
 def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
-    """Return the interruptions of a service; those that were wholly on request count only if there was no other."""
-    over = (fact for fact in of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us)
-    found = interruptions(fact for fact in over if fact.how not in ON_PURPOSE)
-    return [each for each in found if any(fact.how != "request" for fact in each.outages)] or found
+    """Return the past interruptions of a service; requested ones only if there are no others."""
+    past_outages = (
+        fact for fact in of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
+    )
+    found = interruptions(fact for fact in past_outages if fact.how not in ON_PURPOSE)
+    return [
+        interruption for interruption in found if any(fact.how != "request" for fact in interruption.outages)
+    ] or found
 
 
 def _likely_length(interruption: Interruption) -> int:
@@ -273,13 +302,13 @@ def _likely_length(interruption: Interruption) -> int:
 
 
 def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:
-    """Yield that the files show no failure, where they show anything."""
+    """Yield "nothing failed", provided that the state of some node or resource is known."""
     if state.members.online or state.resources > state.resources_unknown:
         yield AnswerPart("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
 
 
 def source_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
-    """Yield for which time the answer holds, and whether it only follows from logs."""
+    """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return
     # With its date, as nobody knows how old a report is when it is read.

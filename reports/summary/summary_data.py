@@ -1,4 +1,4 @@
-"""The summary as plain data: all that the short outputs show, and the beginning of a report.
+"""The summary as plain data: what the short outputs show, and the base class of the full report.
 
 Times are aware datetimes in UTC; unknown is None.
 """
@@ -18,7 +18,7 @@ from reports.text.local_times import in_zone
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-FIRST_LINES = 3  # of a proof, which differ in kind where they can
+FIRST_LINES = 3  # the lines of a proof that are shown first; of different kinds if possible
 
 
 class FailureGroup(NamedTuple):
@@ -45,12 +45,12 @@ class Verdict(NamedTuple):
 
 
 class AnswerPart(NamedTuple):
-    """A part of the answer above the headline: "Down: web, since 21:16:49"."""
+    """One of the state lines above the headline: "Down: web, since 21:16:49"."""
 
     kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
     label: str | None
     text: str | None
-    facts: tuple[str, ...] = ()  # the ids of those that it tells
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
 
     @property
     def whole(self) -> str:
@@ -80,7 +80,7 @@ class Proof(NamedTuple):
 
     @property
     def deciding(self) -> tuple[Evidence, ...]:
-        """The one line that is shown unasked; none if the first ones are all XML, which few people can read."""
+        """The one line that is shown by default; empty if the first lines are all XML, which is hard to read."""
         return tuple(line for line in self.first if not line.text.lstrip().startswith("<"))[:1]
 
     @property
@@ -119,13 +119,15 @@ class Summary:
 
     @property
     def pressing_findings(self) -> tuple[Finding, ...]:
-        """The other findings that a first screen names: errors that last, or all on the past where none leads."""
+        """The other findings for the first screen: ongoing errors, or all except advice if no finding leads."""
         if self.verdict.finding is None and not self.verdict.is_healthy:
-            return tuple(found for found in self.findings if not found.claim.is_about_future)
-        errors = (found for found in self.other_findings if found.severity == "error" and found.claim.over_us is None)
-        return (*self.other_causes, *(found for found in errors if found not in self.other_causes))
+            return tuple(finding for finding in self.findings if not finding.claim.is_about_future)
+        errors = (
+            finding for finding in self.other_findings if finding.severity == "error" and finding.claim.over_us is None
+        )
+        return (*self.other_causes, *(finding for finding in errors if finding not in self.other_causes))
 
     @cached_property
     def in_local_time(self) -> "Self":
-        """The same as people read it: each time, also those in sentences, in the zone of the cluster's logs."""
+        """A copy with all times, including those in sentences, in the time zone of the cluster's logs."""
         return in_zone(self, self.zone)

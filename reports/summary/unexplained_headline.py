@@ -1,4 +1,4 @@
-"""The headline where operations failed, and no rule has an error to say about them."""
+"""Builds the headline for failed operations that no rule reports as an error."""
 
 from collections.abc import Sequence
 from datetime import timedelta

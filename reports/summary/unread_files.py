@@ -1,4 +1,4 @@
-"""What could not be read, for the outputs that do not list every file."""
+"""Summarises the files that could not be read, for the outputs that do not list every file."""
 
 from collections import defaultdict
 

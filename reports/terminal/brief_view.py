@@ -1,4 +1,4 @@
-"""The answer on one screen: what is down and since when, why, and the first steps.
+"""Renders `show --brief` on one screen: what is down and since when, why, and the first steps.
 
 Explanations are cut to fit.  Steps never are: a sentence may warn of the command that follows it.
 """
@@ -16,7 +16,7 @@ from reports.terminal.style import Terminal, columns
 
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
 ANSWER_ROWS, TITLE_ROWS = 6, 3
-EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be shown
+EXPLANATION_ROWS = 5  # reserved for the explanation, unless that leaves no room for a command
 MOST_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
 _IMPORTANCE = (
@@ -108,8 +108,8 @@ def _cut(text: str, most: int, terminal: Terminal, *, later: str, after: str = "
     return next((fitting for fitting in tried if len(fitting) <= most), rows[:most])
 
 
-def _may_end(text: str, place: int) -> bool:
-    return text[place] == " " or columns(text[place]) > 1
+def _may_end(text: str, index: int) -> bool:
+    return text[index] == " " or columns(text[index]) > 1
 
 
 def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual: int) -> list[RemedyStep]:
@@ -123,7 +123,7 @@ def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual:
         part = next(
             (
                 part
-                for part in ((step,) if has_command else _beginnings(step))
+                for part in ((step,) if has_command else _truncations(step))
                 if _rows(_step_block([*shown.values(), part], terminal), terminal) <= (usual if has_command else most)
             ),
             None,
@@ -134,8 +134,8 @@ def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual:
     return list(shown.values())
 
 
-def _beginnings(step: RemedyStep) -> Iterator[RemedyStep]:
-    """Yield a step, then the same without its last commands."""
+def _truncations(step: RemedyStep) -> Iterator[RemedyStep]:
+    """Yield a step, then copies of it with fewer and fewer commands."""
     yield step
     counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
     yield from (step._replace(commands=step.commands[:count]) for count in counts)

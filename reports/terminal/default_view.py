@@ -10,7 +10,7 @@ from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.excerpts import key_steps
 from reports.content.report_data import Report, StoryStep
-from reports.findings.labelled_parts import parts_below_state, short_title
+from reports.findings.labelled_parts import parts_not_in_state_lines, short_title
 from reports.findings.remedy_steps import RemedyStep, plan_of
 from reports.summary.unread_files import unread
 from reports.terminal.finding import answer, headline_lines, labelled_lines, place_of, quotation, steps, story_lines
@@ -43,7 +43,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     plan = plan_of(finding, report.node_names) if finding else []
     if report.verdict.is_healthy:
         return _healthy(report, len(plan), terminal)
-    untold, printed = _untold_facts(report), []
+    unmentioned, printed = _unmentioned_steps(report), []
     most_lines = MOST_LINES + len([*_headlines(_further_outages(report), terminal)])
     for selection in _selections(plan):
         printed = [
@@ -53,7 +53,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
             *_explanation(report, terminal, selection.aspects),
             *_other_findings(report, terminal),
             *steps(plan[: selection.steps], terminal),
-            *_facts(untold, selection.facts, report, terminal),
+            *_facts(unmentioned, selection.facts, report, terminal),
             "",
             *_notes(report, terminal),
             *_footer(len(plan) - selection.steps, terminal),
@@ -64,7 +64,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
 
 
 def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
-    """Yield ever shorter selections.  Steps go from the end, as each may rely on those before it."""
+    """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
     for facts in range(MOST_FACTS, -1, -1):
         yield _Selection(aspects, len(plan), facts)
@@ -77,7 +77,7 @@ def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
 
 
 def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
-    """Return the lines for a cluster that needs nothing; what happened in it is told if there is room."""
+    """Return the lines for a healthy cluster, with details if there is room."""
     head = [*answer(report, terminal), *headline_lines(report.verdict, terminal)]
     foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(optional_steps, terminal)]
     if reminder := report.verdict.reminder:
@@ -90,7 +90,7 @@ def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[st
 
 def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
-    groups = [group for group in parts_below_state(report.verdict, report) if group.aspect in aspects]
+    groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in aspects]
     title = short_title(report.verdict.sentence)
     yield from labelled_lines(groups, terminal, "  ", title=title)
     proof = report.proof(report.verdict.evidence)
@@ -139,16 +139,16 @@ def _further_outages(report: Report) -> list[Finding]:
     return found[:MOST_FURTHER_OUTAGES]
 
 
-def _untold_facts(report: Report) -> list[StoryStep]:
-    """Return what went wrong or recovered since the headline's trouble, unless the screen already tells it."""
-    told = {fact for part in report.answer for fact in part.facts}
-    told.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
+def _unmentioned_steps(report: Report) -> list[StoryStep]:
+    """Return the failures and recoveries since the leading finding that the screen does not mention yet."""
+    shown_facts = {fact for part in report.answer for fact in part.facts}
+    shown_facts.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
     if finding := report.verdict.finding:
-        told.update(finding.claim.facts, *(part.facts for part in finding.parts))
-    untold = [step for step in report.story if step.severity != "notice" and told.isdisjoint(step.facts)]
+        shown_facts.update(finding.claim.facts, *(part.facts for part in finding.parts))
+    unmentioned = [step for step in report.story if step.severity != "notice" and shown_facts.isdisjoint(step.facts)]
     if finding is None or finding.time is None:
-        return [step for step in untold if step.severity == "error"]
-    return [step for step in untold if step.time and step.time >= finding.time]
+        return [step for step in unmentioned if step.severity == "error"]
+    return [step for step in unmentioned if step.time and step.time >= finding.time]
 
 
 def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
@@ -163,7 +163,7 @@ def _notes(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield which logs are missing, and what could not be read."""
     notes = unread(report)
     if report.verdict.finding:
-        gaps = (found for found in report.other_findings if found.claim.topic is Topic.MISSING_DATA)
+        gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
         notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]
     for text in notes[:MOST_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")

@@ -1,4 +1,4 @@
-"""The answer and the leading finding in a terminal: state, headline, explanation, steps and proof."""
+"""Renders the state lines and the leading finding for a terminal: headline, explanation, steps and proof."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
@@ -32,7 +32,7 @@ def answer(report: Summary, terminal: Terminal) -> Iterator[str]:
 
 
 def confidence_of(headline: Verdict, terminal: Terminal) -> str:
-    """Return how sure the cause is; nothing if the headline is no finding."""
+    """Return how sure the cause is; nothing if the headline is not a finding."""
     if headline.confidence:
         return terminal.say(headline.confidence)
     return terminal.say("cause not known") if headline.finding else ""
@@ -86,7 +86,7 @@ def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: 
 
 
 def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
-    """Return only the places of quotations that the title has in full."""
+    """Replace quotations with their file and line number if the title already contains them."""
     if not all(part.words and part.proof and part.words in title for part in group.parts):
         return group
     places = (part._replace(sentence=place_of(part.proof[0]), words=None, proof=()) for part in group.parts)
@@ -145,18 +145,18 @@ def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     """Yield a step; commands that follow each other with the same machine and effect have one label."""
     yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence or '')}", "  ", COMMAND_INDENT)
     shells = [command.shell for command in step.commands if command.shell]
-    before = ""
+    previous_label = ""
     for command in step.commands:
         label = ", ".join(map(terminal.say.text, (*_shell_mark(command, shells), *command.marks_in_line)))
-        if label and label != before:
+        if label and label != previous_label:
             style = "soft" if command.effect in (None, "reads") and not command.blanks else "warning"
             yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)
         yield COMMAND_INDENT + command_line(command, terminal)
-        before = label
+        previous_label = label
 
 
 def _shell_mark(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]:
-    """Return that a command is for one of two cluster shells, so that nobody runs both."""
+    """Return the label "with crm" or "or with pcs" for alternative commands, so that nobody runs both."""
     if command.shell is None:
         return ()
     if command.shell == shells[0]:

@@ -61,7 +61,7 @@ def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]
     """Yield the timeline, a line for each node and resource."""
     if report.timeline is None:
         return
-    say, names = terminal.say, terminal_plot.NAMES
+    say, names = terminal.say, terminal_plot.NAME_WIDTH
     columns = terminal.width - (WIDTH - terminal_plot.COLUMNS)
     day = common_day(report.window)
     begin, end = clock_text(report.timeline.begin, day), clock_text(report.timeline.end, day)
@@ -69,7 +69,7 @@ def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]
     yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
     yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + names + columns)
     for row in rows:
-        name = padded(terminal_plot.short(row.name), names)
+        name = padded(terminal_plot.short_name(row.name), names)
         yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
     legend = terminal_plot.legend(rows, report.timeline, encoding, say)
     yield from terminal.wrapped(legend, "  ", style="soft")
@@ -95,7 +95,7 @@ def failures(report: Report, terminal: Terminal) -> Iterator[str]:
 
 
 def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield when what failed, then with which result."""
+    """Yield the time and name of a failed operation, then its result."""
     say, failed, day = terminal.say, group.first, common_day(report.window)
     operation = operation_text(failed.operation, failed.interval_ms)
     node = failed.node or Phrase("unknown node")
@@ -112,8 +112,12 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
 def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
-    told = (report.verdict.cause or "") if report.verdict.is_healthy else ""
-    findings = [each for each in report.other_findings if not each.claim.is_about_future and each.title not in told]
+    already_shown = (report.verdict.cause or "") if report.verdict.is_healthy else ""
+    findings = [
+        finding
+        for finding in report.other_findings
+        if not finding.claim.is_about_future and finding.title not in already_shown
+    ]
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MOST_ROWS]:
@@ -154,7 +158,7 @@ def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
 
 
 def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield one event, without the details for programs after "|"."""
+    """Yield one event, without the technical details after "|"."""
     row = event.row
     time = terminal.say.text(clock_text(row.time, common_day(report.window)))
     text = f"{time}  {row.node or '-'}  {' '.join(message_text(row.text).split())}"

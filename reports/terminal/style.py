@@ -17,12 +17,12 @@ from reports.text.language import ENGLISH, Language
 
 WIDTH = 80
 COLOURS = {"error": "1;31", "warning": "1;33", "notice": "1;32", "head": "1", "soft": "2", "mark": "7"}
-NOT_FIRST = "、。，．：；？！）］｝」』】〉》ーぁぃぅぇぉっゃゅょァィゥェォッャュョ々"
-NOT_LAST = "（［｛「『【〈《"
-_FIRST_WIDE = "\u2e80"  # the set of all takes 4 ms to compile
+NEVER_STARTS_LINE = "、。，．：；？！）］｝」』】〉》ーぁぃぅぇぉっゃゅょァィゥェォッャュョ々"
+NEVER_ENDS_LINE = "（［｛「『【〈《"
+_FIRST_WIDE = "\u2e80"  # for a quick test, since _WIDE takes 4 ms to compile
 _WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
-# Compiled by the first text that needs it: so many characters take 5 ms.
-_UNIT = rf"\s+|[{NOT_LAST}]*{_WIDE}[{NOT_FIRST}]*|(?:(?!{_WIDE})\S)+[{NOT_FIRST}]*"
+# Compiled on first use, since that takes 5 ms.
+_UNIT = rf"\s+|[{NEVER_ENDS_LINE}]*{_WIDE}[{NEVER_STARTS_LINE}]*|(?:(?!{_WIDE})\S)+[{NEVER_STARTS_LINE}]*"
 
 
 class Terminal(NamedTuple):
@@ -37,7 +37,7 @@ class Terminal(NamedTuple):
         return f"\x1b[{COLOURS[style]}m{text}\x1b[0m" if self.colour and text and style else text
 
     def wrapped(self, text: str, first: str = "", later: str | None = None, style: str | None = None) -> list[str]:
-        """Return a text, translated, as lines that fit the width; `first` and `later` begin them."""
+        """Translate and wrap a text; `first` is the indent of the first line, `later` that of the others."""
         plain = one_line(self.say.text(text))
         lines = wrapped(plain, self.width, first, first if later is None else later)
         return [self.paint(line, style) for line in lines]
@@ -83,5 +83,5 @@ def columns(text: str) -> int:
 
 
 def padded(text: str, width: int) -> str:
-    """Return a text with spaces behind it, so that it takes `width` columns."""
+    """Pad a text with trailing spaces to `width` columns."""
     return text + " " * (width - columns(text))

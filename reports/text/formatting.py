@@ -35,7 +35,7 @@ def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
         yield f"{prefix}{digits[1:3]}.{digits[3:]}+00:00"
 
 
-def each_once(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:
+def convert_column(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:
     """Return the values of a column as texts; most of them repeat, so each distinct one is converted once."""
     return map({value: convert(value) for value in set(column)}.__getitem__, column)
 
@@ -78,7 +78,7 @@ def operation_text(operation: str, interval_ms: int | None) -> str:
 
 
 def result_text(failed: FailedOperation) -> str:
-    """Return "error (rc 1)", "Timed Out (rc 1)", "result unknown"; in the words of the cluster."""
+    """Return the result as Pacemaker words it: "error (rc 1)", "Timed Out (rc 1)"; else "result unknown"."""
     status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
     known = RC_WORDS.get(failed.rc) if failed.rc is not None else None
     words = status or failed.rc_text or known or Phrase("result unknown")
@@ -86,12 +86,12 @@ def result_text(failed: FailedOperation) -> str:
 
 
 def message_text(text: str) -> str:
-    """Return a message without the details for programs that Pacemaker adds after "|"."""
+    """Return a message without the technical details that Pacemaker appends after "|"."""
     return re.split(r"\s*\|\s", text, maxsplit=1)[0].strip() if "|" in text else text.strip()
 
 
 def clock_text(time: datetime | None, day: date | None) -> str:
-    """Return "02:01:35.575"; with the date, unless it is `day`, which the reader knows."""
+    """Return "02:01:35.575", preceded by the date unless that is `day`."""
     if time is None:
         return Phrase("no time")
     # isoformat of the bare time is ten times as fast as strftime.

@@ -1,4 +1,4 @@
-"""Moves the times in plain data to the cluster's zone, as the quoted lines have them; report.json stays in UTC."""
+"""Converts the times in report data to the cluster's time zone, to match the quoted lines; report.json stays in UTC."""
 
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
@@ -10,31 +10,31 @@ from ha_report.translation import with_words
 
 T = TypeVar("T")
 
-_FOR_PROGRAMS = ("events", "copies", "placement", "downtime")  # long fields of which people are shown no time
+_UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")  # large, and their times are not displayed
 
 
 def in_zone(data: T, zone: timezone) -> T:
-    """Return rows of any shape with each time, also those in sentences, in a zone.
+    """Return nested data with every time converted to `zone`, including the times within sentences.
 
     A row that occurs several times stays one object, as pages refer to it by identity.
     """
     rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
 
-    def moved(value: Any, name: str = "") -> Any:
-        if name in _FOR_PROGRAMS:
+    def converted(value: Any, name: str = "") -> Any:
+        if name in _UNCONVERTED_FIELDS:
             return value
         if isinstance(value, str):
             return with_words(value, lambda word: word.in_zone(zone) if isinstance(word, TimeWord) else word)
         if isinstance(value, tuple):
             if id(value) not in rows:
                 names = getattr(value, "_fields", None)
-                rows[id(value)] = type(value)(*map(moved, value, names)) if names else tuple(map(moved, value))
+                rows[id(value)] = type(value)(*map(converted, value, names)) if names else tuple(map(converted, value))
             return rows[id(value)]
         if isinstance(value, Mapping):
-            return {moved(key): moved(item) for key, item in value.items()}
+            return {converted(key): converted(item) for key, item in value.items()}
         if is_dataclass(value) and not isinstance(value, type):
             names = [field.name for field in fields(value) if field.init]
-            return replace(value, **{name: moved(getattr(value, name), name) for name in names})
+            return replace(value, **{name: converted(getattr(value, name), name) for name in names})
         return value.astimezone(zone) if isinstance(value, datetime) else value
 
-    return data if zone is timezone.utc else moved(data)
+    return data if zone is timezone.utc else converted(data)

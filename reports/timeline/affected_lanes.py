@@ -1,4 +1,4 @@
-"""Which lanes of the timeline show that something happened; the others are folded into one."""
+"""Separates the timeline's affected lanes from the uneventful ones, which are folded."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
@@ -7,17 +7,17 @@ from reports.content.report_data import Lane
 
 _UP = frozenset({"online", "starting"})  # states of a node that only started
 _RUNNING = frozenset({"started", "promoted", "unpromoted"})
-LEAST_FOLDED = 3  # lanes: a fold of fewer hides more than it saves
-FEW_LANES = 12  # that need no folding where nothing happened in any
+MIN_FOLDED_LANES = 3  # folding fewer saves too little space
+FEW_LANES = 12  # if all lanes are quiet, up to this many stay unfolded
 
 
 def fold_quiet(nodes: Sequence[Lane], resources: Sequence[Lane]) -> tuple[list[Lane], list[Lane], list[Lane]]:
-    """Return the nodes and the resources that something happened to, and all others."""
+    """Return the affected node lanes, the affected resource lanes, and the quiet lanes to fold."""
     failed_on = set(_nodes_of_failures(resources))
     quiet = [lane for lane in nodes if is_quiet(lane) and lane.name not in failed_on]
     quiet += [lane for lane in resources if is_quiet(lane)]
-    everything_is = len(quiet) == len(nodes) + len(resources)
-    if len(quiet) < LEAST_FOLDED or (everything_is and len(quiet) <= FEW_LANES):
+    all_quiet = len(quiet) == len(nodes) + len(resources)
+    if len(quiet) < MIN_FOLDED_LANES or (all_quiet and len(quiet) <= FEW_LANES):
         return list(nodes), list(resources), []
     folded = {id(lane) for lane in quiet}
     return (

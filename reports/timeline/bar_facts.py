@@ -1,4 +1,4 @@
-"""Gives the bars of the timeline the facts that they draw."""
+"""Links each bar of the timeline to the facts that it shows."""
 
 from collections.abc import Sequence
 
@@ -24,7 +24,7 @@ _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
 
 
 def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
-    """Return a lane whose bars name their facts.  Bars of doubts, of gaps in logs and of merged changes have none."""
+    """Return a lane with fact ids on its bars; "possibly running", log gaps and merged bars get none."""
     states = {bar.state for bar in lane.bars}.intersection(["down"] if only_outages else _KINDS_BY_STATE)
     indexes = {state: TimeIndex(_of_lane(incident, lane, _KINDS_BY_STATE[state]), _drawn_span) for state in states}
     return lane._replace(
@@ -38,13 +38,13 @@ def _of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> lis
         return facts_of(incident, *kinds)
     if lane.kind == "node":
         return of_node(incident, lane.name, *kinds)
-    names = dict.fromkeys(each.instance_of or each.name for each in lane.members or [lane])
+    names = dict.fromkeys(member.instance_of or member.name for member in lane.members or [lane])
     return [fact for name in names for fact in of_resource(incident, name, *kinds)]
 
 
 def _drawn_span(fact: Fact) -> tuple[int, int]:
-    """Return the widest time of a fact; one without an earliest begin must not reach back to all earlier bars."""
-    if fact.kind is FactKind.DOWN and fact.lasts:  # no run is known before one without a begin
+    """Return the widest time span of a fact; if its earliest start is unknown, use the latest, to exclude earlier bars."""
+    if fact.kind is FactKind.DOWN and fact.lasts:  # if its start is unknown, no earlier run is known either
         return fact.span
     begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
     return begin_us, (fact.end and fact.end.time_us) or END_OF_TIME
@@ -53,21 +53,21 @@ def _drawn_span(fact: Fact) -> tuple[int, int]:
 def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
     begin_us, end_us = microseconds(bar.begin), microseconds(bar.end)
     near = index.touching(begin_us + 1, end_us - 1) or index.touching(begin_us, end_us)
-    own = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
-    facts = [fact for fact in own if (fact.time_us or 0) < end_us] or own
+    on_node = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
+    facts = [fact for fact in on_node if (fact.time_us or 0) < end_us] or on_node
     if bar.state == "down" and all(fact.kind is FactKind.UNSEEN for fact in facts):
-        facts = own  # only a later status may confirm the outage
+        facts = on_node  # only a later status may confirm the outage
     bar = bar._replace(facts=tuple(fact.id for fact in facts))
     return _with_outage(bar, facts) if bar.state == "down" and facts else bar
 
 
 def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
-    """Return a bar with the outage that its label tells; it has none unless the facts make exactly one."""
+    """Attach the outage for the bar's label, provided that `facts` amount to exactly one outage."""
     down = [fact for fact in facts if fact.kind is FactKind.DOWN]
     if not down:
         return bar._replace(state="unsure")
     if len(down) == 1:
         return bar._replace(outage=down[0])
     first, *others = interruptions(down)
-    is_one = not others and len({fact.resource for fact in down}) == len(down)
-    return bar._replace(outage=first.whole) if is_one else bar
+    is_single_outage = not others and len({fact.resource for fact in down}) == len(down)
+    return bar._replace(outage=first.whole) if is_single_outage else bar

@@ -44,8 +44,8 @@ from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lane
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MOST_BARS = 3_000
 MOST_MARKS = 1_500
-FINEST = 20_000  # parts of the whole time: what is closer than one part looks the same at most zoom levels
-FEW = 12  # bars and marks that need no focus
+RESOLUTION = 20_000  # parts of the whole time: what is closer than one part looks the same at most zoom levels
+MAX_ITEMS_WITHOUT_FOCUS = 12  # bars and marks
 LONGEST_FOCUS = 0.6  # of the whole time
 
 
@@ -93,7 +93,7 @@ def build_timeline(
 
 
 def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
-    """Return the time from the first to the last event or failure, and to snapshots and log lines soon after.
+    """Return the span from the first to the last event or failure, extended to snapshots and log lines soon after.
 
     Without events it is the time from the first to the last snapshot.
     """
@@ -171,11 +171,11 @@ def _within(lane: Lane, begin: datetime, end: datetime) -> Lane:
 
 
 def _bounded(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
-    """Return the lanes with close bars and marks merged, as few as MOST_BARS and MOST_MARKS require."""
+    """Merge close bars and marks until their numbers are within MOST_BARS and MOST_MARKS."""
     for field, most, merge in (("bars", MOST_BARS, merge_bars), ("marks", MOST_MARKS, merge_marks)):
         grain = timedelta(0)
         while _count(sections, field) > most and grain < span:
-            grain = max(grain * 2, span / FINEST)
+            grain = max(grain * 2, span / RESOLUTION)
             sections = [[_merged(lane, field, grain, merge) for lane in lanes] for lanes in sections]
     return sections
 
@@ -190,17 +190,17 @@ def _merged(lane: Lane, field: str, grain: timedelta, merge: Callable[..., Seque
 
 
 def merge_bars(bars: Sequence[Bar], grain: timedelta) -> list[Bar]:
-    """Return `bars` with those that are shorter than `grain` and close to each other merged into one that counts them."""
-    found: list[Bar] = []
+    """Merge adjacent bars that are shorter than `grain` into "busy" bars, which record their count."""
+    merged: list[Bar] = []
     for bar in bars:
-        last = found[-1] if found else None
+        last = merged[-1] if merged else None
         near = last is not None and bar.begin - last.end < grain and bar.end - bar.begin < grain
         if last is not None and near and (last.state == "busy" or last.end - last.begin < grain):
             count = max(last.number, 1) + max(bar.number, 1) if last.state == "busy" else 2
-            found[-1] = Bar(last.begin, max(last.end, bar.end), "busy", number=count, evidence=last.evidence)
+            merged[-1] = Bar(last.begin, max(last.end, bar.end), "busy", number=count, evidence=last.evidence)
         else:
-            found.append(bar)
-    return [bar for number, bar in enumerate(found) if not _is_negligible(found, number, grain)]
+            merged.append(bar)
+    return [bar for number, bar in enumerate(merged) if not _is_negligible(merged, number, grain)]
 
 
 def _is_negligible(bars: Sequence[Bar], number: int, grain: timedelta) -> bool:
@@ -215,28 +215,28 @@ def _is_negligible(bars: Sequence[Bar], number: int, grain: timedelta) -> bool:
 def _focus(
     lanes: Sequence[Lane], begin: datetime, end: datetime, wanted: datetime | None
 ) -> tuple[datetime, datetime] | None:
-    """Return the time of the problems around `wanted`, or else around the first; None where a focus is of no use."""
-    if _count([lanes], "bars") + _count([lanes], "marks") <= FEW:
+    """Return the span of the problems around `wanted`, or around the first problem; None if zooming in would not help."""
+    if _count([lanes], "bars") + _count([lanes], "marks") <= MAX_ITEMS_WITHOUT_FOCUS:
         return None
     problems = {"failed", "lost", "fenced", "not-fenced", "quorum-lost"}
     times = {time for lane in lanes for mark in lane.marks if mark.kind in problems for time in (mark.time, mark.last)}
     times |= {time for lane in lanes for bar in lane.bars if bar.state in ("down", "twice") for time in (bar.begin,)}
-    known = sorted(time for time in times if time is not None)
-    about = wanted if wanted is not None and begin <= wanted <= end else next(iter(known), None)
-    if about is None:
+    sorted_times = sorted(time for time in times if time is not None)
+    centre = wanted if wanted is not None and begin <= wanted <= end else next(iter(sorted_times), None)
+    if centre is None:
         return None
-    first = last = about
-    for time in reversed([time for time in known if time < about]):
+    first = last = centre
+    for time in reversed([time for time in sorted_times if time < centre]):
         first = time if first - time <= timedelta(microseconds=PROBLEMS_TOGETHER) else first
-    for time in [time for time in known if time > about]:
+    for time in [time for time in sorted_times if time > centre]:
         last = time if time - last <= timedelta(microseconds=PROBLEMS_TOGETHER) else last
     # The state lines name the outages that last, so their beginnings are in view, too.
     lasting = [
         bar.begin for lane in lanes for bar in lane.bars if bar.state == "down" and begin < bar.begin < end <= bar.end
     ]
     first, last = min([first, *lasting]), max([last, *lasting])
-    room = max((last - first) / 4, timedelta(seconds=5))
-    focus = max(first - room, begin), min(last + room, end)
+    margin = max((last - first) / 4, timedelta(seconds=5))
+    focus = max(first - margin, begin), min(last + margin, end)
     return focus if focus[1] - focus[0] < (end - begin) * LONGEST_FOCUS else None
 
 

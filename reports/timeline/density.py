@@ -1,6 +1,6 @@
 """The strip under the lanes: the number of log lines and of errors over time, in coarse and fine bins.
 
-All lines count, also those that no pattern knows, as a burst of any lines is worth a look.
+All lines count, including unrecognised ones, as a burst of any lines is worth a look.
 """
 
 from bisect import bisect_left
@@ -48,10 +48,10 @@ def _density(lines_before: Sequence[int], errors_before: Sequence[int]) -> Densi
 def _lines_before(incident: Incident, borders: Sequence[int]) -> Iterator[Sequence[float]]:
     """Yield for each log the approximate number of its lines before each border."""
     logs = [entry for entry in incident.inputs if entry.path in incident.counters and _overlaps(entry, borders)]
-    asked = borders if len(logs) <= FEW_LOGS else borders[::COARSE_STEP]
-    answers = {log.path: incident.counters[log.path](asked) for log in logs}
+    sampled = borders if len(logs) <= FEW_LOGS else borders[::COARSE_STEP]
+    answers = {log.path: incident.counters[log.path](sampled) for log in logs}
     counted = {path: lines for path, lines in answers.items() if lines}
-    yield from (lines if asked is borders else between(borders, asked, lines) for lines in counted.values())
+    yield from (lines if sampled is borders else between(borders, sampled, lines) for lines in counted.values())
     uncounted: dict[str, list[Event]] = defaultdict(list)
     for event in incident.event_rows:
         if event.file not in counted and event.time_us is not None:

@@ -13,18 +13,24 @@ from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text
 from reports.timeline.affected_lanes import number_of_resources, with_members
-from reports.timeline.marks import GRAVITY
+from reports.timeline.marks import MARK_PRIORITY
 
 EDGE = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same
-OUTSIDE = 0.3  # percent: a bar that goes on beyond the visible time ends so far behind the edge
+OVERHANG = 0.3  # percent: a bar that goes on beyond the visible time ends this far past the edge
 WIDE, NARROW = 960, 270  # pixels of the lanes on a common screen, and on a phone
-LETTER = 6.7  # pixels of a letter; a CJK character is as wide as two
-NEAR = 17  # pixels: marks closer than this would overlap
-PLAIN, LETTERED = 9, 24  # pixels from the left edge of a mark to its centre, without and with a letter
-DIGIT = 7  # pixels of a digit in the number behind a mark
+CHARACTER_WIDTH = 6.7  # pixels of a letter; a CJK character is as wide as two
+MIN_MARK_DISTANCE = 17  # pixels: marks closer than this would overlap
+PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = (
+    9,
+    24,
+)  # pixels from the left edge of a mark to its centre, without and with a letter
+DIGIT_WIDTH = 7  # pixels of a digit in the number behind a mark
 SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no length of time
 HEIGHT, TALL, TOP = 18, 30, 4  # pixels of bars, of lanes with bars that overlap, and above them
-ERRORS, GAP = 34, 8  # percent of the strip's height: the errors at its top, and the space between them and the lines
+ERRORS_HEIGHT, GAP = (
+    34,
+    8,
+)  # percent of the strip's height: the errors at its top, and the space between them and the lines
 WITH_NODE_LETTER = ("started", "promoted", "unpromoted", "part", "possibly")  # states of bars
 _IN_LEGEND = ("down", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
@@ -61,7 +67,7 @@ def ticks(begin: datetime, end: datetime, most: int = 8) -> list[Tick]:
 
 
 def label(time: datetime, step_s: float, *, dated: bool) -> str:
-    """Return "02:01:35", "02:01", "11-23 02:00", "2026-11-23" as the step between ticks asks for."""
+    """Return "02:01:35", "02:01", "11-23 02:00" or "2026-11-23", depending on the step between ticks."""
     if step_s >= _DAY:
         return f"{time:%Y-%m-%d}"
     clock = f"{time:%H:%M}" if step_s >= _MINUTE else f"{time:%H:%M:%S}"
@@ -117,7 +123,7 @@ class TimelineLayout(NamedTuple):
         lanes = list(with_members(self.timeline.lanes))
         marks = {mark.kind for lane in lanes for mark in lane.marks}
         bars = {bar.state for lane in lanes for bar in lane.bars}
-        return [*(kind for kind in GRAVITY if kind in marks), *(kind for kind in _IN_LEGEND if kind in bars)]
+        return [*(kind for kind in MARK_PRIORITY if kind in marks), *(kind for kind in _IN_LEGEND if kind in bars)]
 
     @property
     def longest_name(self) -> int:
@@ -141,10 +147,10 @@ class TimelineLayout(NamedTuple):
 
     def _edges(self, bar: Bar) -> tuple[float, float]:
         """Return where the visible part of a bar begins and ends, in percent."""
-        return max(self.share(bar.begin), -OUTSIDE), min(self.share(bar.end), 100 + OUTSIDE)
+        return max(self.share(bar.begin), -OVERHANG), min(self.share(bar.end), 100 + OVERHANG)
 
     def offset(self, time: datetime) -> str:
-        """Return the milliseconds from the begin of the timeline."""
+        """Return the milliseconds from the start of the timeline."""
         return f"{(time - self.timeline.begin).total_seconds() * 1000:.3f}".rstrip("0").rstrip(".")
 
     @property
@@ -156,9 +162,9 @@ class TimelineLayout(NamedTuple):
         """Return the height of the bars of a lane in pixels."""
         return TALL if any(bar.tracks > 1 for bar in bars) else HEIGHT
 
-    def box(self, bar: Bar, whole: int = HEIGHT) -> Box:
-        """Return the position of a bar in a lane with bars `whole` pixels high; even the shortest is visible."""
-        height = whole // bar.tracks
+    def box(self, bar: Bar, lane_height: int = HEIGHT) -> Box:
+        """Return the position of a bar in a lane whose bars are `lane_height` pixels high; even the shortest is visible."""
+        height = lane_height // bar.tracks
         begin, end = self._edges(bar)
         top, inner = TOP + bar.track * height, max(height - (bar.tracks > 1), 2)
         return Box(
@@ -183,9 +189,7 @@ class TimelineLayout(NamedTuple):
         for name, text in (("long", long), ("short", short)):
             free = _with_room(stretches, text, WIDE)
             if free is not None:
-                is_first = free.begin == begin
-                x = free.middle if name == "short" or bar.state == "down" else begin if is_first else free.mark
-                dx = 0 if x == free.middle else 6 if is_first else round(free.begin - free.mark) + 4
+                x, dx = _text_position(free, begin, is_centred=name == "short" or bar.state == "down")
                 on_phone = None if _with_room([free], text, NARROW) else _with_room(stretches, short, NARROW)
                 other = f"{on_phone.middle * 100 / WIDE:.3f}%" if on_phone and bar.state == "down" else ""
                 return Text(name, f"{x * 100 / WIDE:.3f}%", dx, _with_room([free], text, NARROW) is not None, other)
@@ -205,28 +209,30 @@ class TimelineLayout(NamedTuple):
     def _groups(self, marks: Sequence[Mark]) -> Iterator[tuple[list[Mark], bool]]:
         """Yield the groups of marks that would overlap, and whether there is room for a letter before each group."""
         group: list[Mark] = []
-        before = at = -float(PLAIN)  # pixels: positions of the mark before the group, and of the gravest in the group
-        gravity = times = 0
+        before = at = -float(
+            PLAIN_MARK_EXTENT
+        )  # pixels: positions of the mark before the group, and of the group's top mark
+        priority = times = 0
         for mark in marks:
             here = self._pixels(mark)
-            if group and here - at >= NEAR + count_width(times):
-                yield group, at - before > LETTERED + PLAIN
-                before, group, gravity, times = at, [], 0, 0
-            if GRAVITY[mark.kind] > gravity:  # the first of equals, as in `_shown`
-                at, gravity = here, GRAVITY[mark.kind]
+            if group and here - at >= MIN_MARK_DISTANCE + count_width(times):
+                yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
+                before, group, priority, times = at, [], 0, 0
+            if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_shown`
+                at, priority = here, MARK_PRIORITY[mark.kind]
             group.append(mark)
             times += mark.times
         if group:
-            yield group, at - before > LETTERED + PLAIN
+            yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
 
     def _pixels(self, mark: Mark) -> float:
         return self.share(mark.time) * WIDE / 100
 
     def _shown(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
-        gravest, times = max(group, key=lambda mark: GRAVITY[mark.kind]), sum(mark.times for mark in group)
+        top_mark, times = max(group, key=lambda mark: MARK_PRIORITY[mark.kind]), sum(mark.times for mark in group)
         letters = [self._letter(mark) for mark in group]
         for mark, letter in zip(group, letters, strict=True):
-            if mark is gravest:
+            if mark is top_mark:
                 yield ShownMark(mark, times, letter, bool(letter) and has_room and len(set(letters)) == 1)
             else:
                 yield ShownMark(mark, 0, letter)
@@ -247,7 +253,11 @@ class TimelineLayout(NamedTuple):
     def taken(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
         """Return the positions of marks on a common screen, and their extent to the left and right, in pixels."""
         return [
-            (self._pixels(shown.mark), LETTERED if shown.has_letter else PLAIN, PLAIN + count_width(shown.times))
+            (
+                self._pixels(shown.mark),
+                LETTERED_MARK_EXTENT if shown.has_letter else PLAIN_MARK_EXTENT,
+                PLAIN_MARK_EXTENT + count_width(shown.times),
+            )
             for shown in marks
             if shown.times
         ]
@@ -257,7 +267,7 @@ class TimelineLayout(NamedTuple):
 
         Errors are above the lines and have a separate scale, so that a dozen errors among thousands of lines are visible.
         """
-        base, room = (ERRORS, ERRORS) if errors else (100, 100 - ERRORS - GAP)
+        base, room = (ERRORS_HEIGHT, ERRORS_HEIGHT) if errors else (100, 100 - ERRORS_HEIGHT - GAP)
         most = density.most[errors]
         parts = []
         for number, *counts in density.counts:
@@ -295,6 +305,15 @@ def free_stretches(begin: float, end: float, taken: Sequence[tuple[float, int, i
     return [*free, FreeStretch(start, end, before)]
 
 
+def _text_position(free: FreeStretch, bar_begin: float, *, is_centred: bool) -> tuple[float, int]:
+    """Return the anchor of a text in a free stretch, and the text's offset from it, in pixels."""
+    if is_centred:
+        return free.middle, 0
+    if free.begin == bar_begin:
+        return bar_begin, 6
+    return free.mark, round(free.begin - free.mark) + 4
+
+
 def _with_room(stretches: Iterable[FreeStretch], text: str, width: int) -> FreeStretch | None:
     """Return the first stretch with room for a text on a screen with lanes of this width."""
     needed = width_of(text) * WIDE / width
@@ -307,21 +326,23 @@ def _height(count: int, most: int, room: int) -> int:
 
 
 def count_width(number: int) -> int:
-    """Return the pixels of the number next to a mark, which is drawn from 2 on."""
-    return DIGIT * len(str(number)) if number > 1 else 0
+    """Return the width in pixels of the count next to a mark; a count of 1 is not drawn."""
+    return DIGIT_WIDTH * len(str(number)) if number > 1 else 0
 
 
 def width_of(text: str) -> float:
     """Return the approximate width of a text in a bar, with some space around it."""
     wide = 0 if text.isascii() else sum(ord(letter) > 0x2E80 for letter in text)  # noqa: PLR2004 -- where CJK begins
-    return 12 + LETTER * (len(text) + wide)
+    return 12 + CHARACTER_WIDTH * (len(text) + wide)
 
 
 def duration_text(begin: datetime, end: datetime) -> str:
     """Return a duration: "0.08 s", "12 s", "3 min 5 s", "2 h 10 min"."""
     seconds = (end - begin).total_seconds()
+    if seconds < 1:
+        return Phrase("{count} s", count=f"{seconds:.2f}")
     if seconds < _MINUTE:
-        digits = 2 if seconds < 1 else 1 if seconds < 10 else 0  # noqa: PLR2004 -- fewer for longer times
+        digits = 1 if seconds < 10 else 0  # noqa: PLR2004 -- fewer for longer times
         return Phrase("{count} s", count=f"{seconds:.{digits}f}")
     return _minutes(round(seconds))
 

@@ -1,6 +1,6 @@
 """Marks of the timeline: what happened at one moment, with the log lines that report it.
 
-The mark of a fact has that fact's sentence.  Decisions and transitions are no facts: they repeat a line of the scheduler,
+The mark of a fact has that fact's sentence.  Decisions and transitions are not facts: they repeat a line of the scheduler,
 in the words of timeline_words.html.j2.
 """
 
@@ -28,7 +28,7 @@ from reports.text.formatting import operation_text, result_text
 Rows = Mapping[Source, Event]  # the events by their lines
 
 MOST_EVIDENCE = 3  # lines of one mark
-MOST_TRANSITIONS = 3_000  # that get a mark each; of more, those near each other are counted in one
+MOST_TRANSITIONS = 3_000  # above this number, close transitions share a mark
 MOST_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
 _KINDS = {
@@ -37,7 +37,7 @@ _KINDS = {
 _NO_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
 
 # Of several marks at the same place, the one with the highest number is shown.
-GRAVITY = {
+MARK_PRIORITY = {
     "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
 }  # fmt: skip
 _ROLE = when_used(
@@ -102,7 +102,7 @@ def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
     for fact, evidence in _with_lines(incident, FactKind.CLEANED_UP):
-        marks[fact.resource or ""].append(_of_fact(incident, fact, "cleaned", evidence))
+        marks[fact.resource or ""].append(_fact_mark(incident, fact, "cleaned", evidence))
     return marks
 
 
@@ -111,7 +111,7 @@ def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     marks: dict[str, list[Mark]] = defaultdict(list)
     for fact, evidence in _with_lines(incident, *_KINDS):
         if fact.node and fact.how not in _NO_LOSS:
-            marks[fact.node].append(_of_fact(incident, fact, _KINDS[fact.kind], evidence))
+            marks[fact.node].append(_fact_mark(incident, fact, _KINDS[fact.kind], evidence))
     for fact, evidence in _with_lines(incident, FactKind.NO_QUORUM):
         for node in fact.others:
             marks[node] += _quorum_marks(incident, fact, evidence)
@@ -119,7 +119,7 @@ def node_marks(incident: Incident) -> dict[str, list[Mark]]:
 
 
 def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
-    yield _of_fact(incident, loss, "quorum-lost", evidence[:1])
+    yield _fact_mark(incident, loss, "quorum-lost", evidence[:1])
     if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := ended([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
@@ -132,13 +132,13 @@ def _with_lines(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tu
         yield fact, tuple(_line(source, rows) for source in fact.sources[:MOST_EVIDENCE])
 
 
-def _of_fact(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
+def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
     words = ("node", fact.node or ""), ("sentence", began(incident, [fact], None).text)
     return Mark(instant(fact.time_us or 0), kind, words, evidence, facts=(fact.id,))
 
 
 def transition_marks(incident: Incident) -> list[Mark]:
-    """Return the marks of transitions, at their end; of many, one for those with one status in each stretch of time."""
+    """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
     ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if event.time_us is not None]
     if len(ended) <= MOST_TRANSITIONS:
         return [*map(_transition, ended)]
@@ -156,7 +156,7 @@ def _transition(event: Event) -> Mark:
 
 
 def change_marks(incident: Incident) -> list[Mark]:
-    """Return the marks of changes, as the story tells them; the latest have their line."""
+    """Return the marks of changes, worded as in the story; only the latest ones quote their log line."""
     steps = change_steps(incident)
     quoted = {step.source: _message(incident, step.source) for step in steps[-MOST_QUOTED_CHANGES:] if step.source}
     return [
@@ -186,7 +186,7 @@ def _mark(event: Event, kind: str, words: dict[str, str]) -> Mark:
 
 
 def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:
-    """Return `marks`, which are in order of time, with those of a kind within `grain` of the first merged into it."""
+    """Merge marks of the same kind that lie within `grain` of the first; `marks` are in order of time."""
     merged: list[Mark] = []
     latest: dict[str, int] = {}
     for mark in marks:
@@ -203,7 +203,7 @@ def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:
 def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, list[Mark]]:
     """Return the marks of decisions by resource, in order of time; `failures` are the marks of failed operations.
 
-    The plans of a cluster that starts are left out, as they answer no failure.
+    Actions planned at cluster start-up are left out, since they are not a response to a failure.
     """
     marks: dict[str, list[Mark]] = defaultdict(list)
     last: dict[str, tuple[object, int]] = {}
@@ -211,7 +211,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     stays: dict[str, list[Stay]] = defaultdict(list)
     for stay in placement(incident):
         stays[stay.resource].append(stay)
-    running = {name: TimeIndex(of_one, _running) for name, of_one in stays.items()}
+    running = {name: TimeIndex(intervals, _running) for name, intervals in stays.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
         if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue

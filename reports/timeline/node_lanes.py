@@ -22,7 +22,7 @@ _MEMBER = ("member", "active", "up")
 
 
 def node_spans(incident: Incident, name: str) -> list[Span]:
-    """Return the times in which a node was in standby or maintenance mode, or the DC."""
+    """Return the periods in which a node was in standby, in maintenance mode, or the DC."""
     history = history_of(incident)
     return [*history.modes.get(name, ()), *dc_times(incident, name, history.nodes.get(name, ()))]
 
@@ -38,10 +38,10 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
         if period.state not in (Membership.ONLINE, Membership.CUT_OFF):
             yield Bar(instant(begin_us), instant(until_us), state, evidence=lines.get(period.source))
             continue
-        over = index.touching(begin_us + 1, until_us - 1)
-        cuts = sorted({time_us for span in over for time_us in span[:2] if begin_us < time_us < until_us})
+        overlapping = index.touching(begin_us + 1, until_us - 1)
+        cuts = sorted({time_us for span in overlapping for time_us in span[:2] if begin_us < time_us < until_us})
         for begin, end in pairwise([begin_us, *cuts, until_us]):
-            current = [span for span in over if span.covers(begin, end)]
+            current = [span for span in overlapping if span.covers(begin, end)]
             mode = next((span for span in current if span.what != "dc"), None)
             dc = next((span for span in current if span.what == "dc"), None)
             shown = mode.what if mode and period.state == Membership.ONLINE else state
@@ -50,7 +50,7 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
 
 
 def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
-    """Return for each node the long times for which one of its logs lacks lines.
+    """Return for each node the long periods in which one of its logs has lost lines.
 
     A quiet log is no sign of that: a cluster in which nothing changes writes nothing for hours.  Lines are missing where
     another node reports on what this one did at that time, or where it restarts without having stopped.
@@ -66,7 +66,7 @@ def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
 
 
 def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
-    """Return whether other nodes report on what a node did within a time, and none of its logs does."""
+    """Return whether other nodes logged activity of `node` in a period in which its own logs have none."""
     reports = between(events_of(incident, *_ACTIVITY), begin + LOSS_REPORTED, end - LOSS_REPORTED)
     return any(
         event.node == node
@@ -78,7 +78,7 @@ def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
 
 
 def _restarted(incident: Incident, node: str, begin: int, end: int) -> bool:
-    """Return whether the cluster of a node starts at the end of a time, though no line reports that it stopped before."""
+    """Return whether a node's cluster stack starts at the end of a period without a logged stop before it."""
     started = [event for event in _near(events_of(incident, "stack-started"), end) if event.writer == node]
     stopped = between(events_of(incident, "stack-stopping", "stack-stopped"), begin - LOSS_REPORTED, end)
     return bool(started) and not any(event.writer == node for event in stopped)

@@ -22,16 +22,16 @@ from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
 from reports.timeline.node_lanes import Lines
 
-Stays = Mapping[str, Sequence[Stay]]  # by resource
+RunsByResource = Mapping[str, Sequence[Stay]]  # by resource
 
 NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first
 
 
 class LaneData(NamedTuple):
-    """What the lanes show besides the stays of resources on nodes."""
+    """What the lanes show in addition to the intervals in which resources ran."""
 
     marks: Mapping[str, Sequence[Mark]]  # by resource
-    lines: Lines  # the evidence of stays
+    lines: Lines  # the evidence of run intervals
     end_us: int  # of the timeline
     outage_bars: Mapping[str, Sequence[Bar]]  # by resource
 
@@ -45,17 +45,17 @@ class Container(NamedTuple):
 
 def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
-    stays: dict[str, list[Stay]] = defaultdict(list)
-    for stay in placement(incident):
-        if stay.begin_us <= data.end_us:
-            stays[stay.resource].append(stay)
+    runs: dict[str, list[Stay]] = defaultdict(list)
+    for run in placement(incident):
+        if run.begin_us <= data.end_us:
+            runs[run.resource].append(run)
     members: dict[Container, list[str]] = defaultdict(list)
     in_snapshot = (base_name(resource.id) for resource in incident.resources)
-    for name in dict.fromkeys([*in_snapshot, *stays, *data.marks]):  # the others in order of time
-        if name in stays or name in data.marks:
+    for name in dict.fromkeys([*in_snapshot, *runs, *data.marks]):  # the others in order of time
+        if name in runs or name in data.marks:
             members[_container(incident, name)].append(name)
     cloned = multi_node_resources(incident)
-    return [_lane(incident, container, names, cloned, stays, data) for container, names in members.items()]
+    return [_lane(incident, container, names, cloned, runs, data) for container, names in members.items()]
 
 
 def _container(incident: Incident, name: str) -> Container:
@@ -70,43 +70,44 @@ def _container(incident: Incident, name: str) -> Container:
 
 
 def _lane(
-    incident: Incident, container: Container, names: list[str], cloned: frozenset[str], stays: Stays, data: LaneData
+    incident: Incident,
+    container: Container,
+    names: list[str],
+    cloned: frozenset[str],
+    runs: RunsByResource,
+    data: LaneData,
 ) -> Lane:
     if container.kind == "resource" and container.name not in cloned:
-        return _single_lane(incident, container.name, stays.get(container.name, []), data)
-    all_stays = [stay for name in names for stay in stays.get(name, [])]
+        return _single_lane(incident, container.name, runs.get(container.name, []), data)
+    all_runs = [run for name in names for run in runs.get(name, [])]
     marks = sorted((mark for name in names for mark in data.marks.get(name, [])), key=lambda mark: mark.time)
     if container.kind == "group" and not set(names) & cloned:
-        members = [_single_lane(incident, name, stays.get(name, []), data) for name in names]
-        bars = _group_lane_bars(_group_bars(all_stays, data.end_us, len(names)), members)
+        members = [_single_lane(incident, name, runs.get(name, []), data) for name in names]
+        bars = _group_lane_bars(_group_bars(all_runs, data.end_us, len(names)), members)
         return Lane(container.name, "group", tuple(bars), tuple(_each_decision_once(marks)), tuple(members))
-    members = [lane for name in names for lane in _instances(name, stays.get(name, []), data, alone=len(names) == 1)]
+    members = [lane for name in names for lane in _instances(name, runs.get(name, []), data, alone=len(names) == 1)]
     agent = agent_of(incident, names[0]) if len(names) == 1 else None
-    return Lane(
-        container.name, "clone", tuple(_clone_bars(all_stays, data.end_us)), tuple(marks), tuple(members), agent
-    )
+    return Lane(container.name, "clone", tuple(_clone_bars(all_runs, data.end_us)), tuple(marks), tuple(members), agent)
 
 
-def _single_lane(incident: Incident, name: str, stays: Sequence[Stay], data: LaneData) -> Lane:
+def _single_lane(incident: Incident, name: str, runs: Sequence[Stay], data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
     others = data.outage_bars.get(name, ())
-    doubts = [bar for bar in others if bar.state == "possibly"]
-    running = _in_tracks([*uncovered((_bar(stay, data) for stay in stays), doubts), *doubts])
-    bars = [*running, *uncovered((bar for bar in others if bar.state != "possibly"), doubts)]
+    uncertain_bars = [bar for bar in others if bar.state == "possibly"]
+    running = _in_tracks([*uncovered((_bar(run, data) for run in runs), uncertain_bars), *uncertain_bars])
+    bars = [*running, *uncovered((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
     ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
     return Lane(name, "resource", tuple(ordered), tuple(data.marks.get(name, ())), (), agent_of(incident, name))
 
 
-def _bar(stay: Stay, data: LaneData) -> Bar:
-    end = data.end_us if stay.end_us is None else min(stay.end_us, data.end_us)
-    evidence = data.lines.get(stay.source)
-    return Bar(
-        instant(stay.begin_us), instant(max(end, stay.begin_us)), stay.role.lower(), stay.node, evidence=evidence
-    )
+def _bar(run: Stay, data: LaneData) -> Bar:
+    end = data.end_us if run.end_us is None else min(run.end_us, data.end_us)
+    evidence = data.lines.get(run.source)
+    return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
 
 
 def _in_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
-    """Yield the bars, each of those that overlap in a track of its own."""
+    """Yield the bars, with overlapping ones assigned to separate tracks."""
     overlapping: list[Bar] = []
     end: datetime | None = None  # of the bars so far
     for bar in sorted(bars, key=attrgetter("begin")):
@@ -129,47 +130,49 @@ def _side_by_side(bars: list[Bar]) -> Iterator[Bar]:
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
 
-def _instances(name: str, stays: Sequence[Stay], data: LaneData, *, alone: bool) -> Iterator[Lane]:
+def _instances(name: str, runs: Sequence[Stay], data: LaneData, *, alone: bool) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
-        yield Lane(name, "clone", tuple(_clone_bars(stays, data.end_us)), tuple(data.marks.get(name, ())))
+        yield Lane(name, "clone", tuple(_clone_bars(runs, data.end_us)), tuple(data.marks.get(name, ())))
         return
-    nodes = sorted({stay.node for stay in stays})
+    nodes = sorted({run.node for run in runs})
     for node in nodes:
-        bars = tuple(_bar(stay, data) for stay in stays if stay.node == node)
+        bars = tuple(_bar(run, data) for run in runs if run.node == node)
         marks = tuple(mark for mark in data.marks.get(name, ()) if ("node", node) in mark.words)
         yield Lane(node, "instance", bars, marks, instance_of=name)
 
 
-def _steps(stays: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
-    """Yield the times between two changes, with the stays that are current then."""
+def _unchanged_periods(runs: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
+    """Yield each period between two starts or stops, with the run intervals that cover it."""
     changes: list[tuple[int, int, int]] = []
-    for number, stay in enumerate(stays):
-        end = end_us if stay.end_us is None else min(stay.end_us, end_us)
-        if end > stay.begin_us:
-            changes += [(stay.begin_us, 1, number), (end, 0, number)]
+    for number, run in enumerate(runs):
+        end = end_us if run.end_us is None else min(run.end_us, end_us)
+        if end > run.begin_us:
+            changes += [(run.begin_us, 1, number), (end, 0, number)]
     current: dict[int, Stay] = {}
     previous = 0
     for time_us, begins, number in sorted(changes):
         if current and time_us > previous:
             yield previous, time_us, list(current.values())
         if begins:
-            current[number] = stays[number]
+            current[number] = runs[number]
         else:
             del current[number]
         previous = time_us
 
 
-def _group_bars(stays: Sequence[Stay], end_us: int, members: int) -> list[Bar]:
+def _group_bars(runs: Sequence[Stay], end_us: int, members: int) -> list[Bar]:
     """Return where a group ran: "part" while a member is missing, "apart" when it is on several nodes."""
     bars: list[Bar] = []
-    for begin, end, current in _steps(stays, end_us):
-        nodes = {stay.node for stay in current}
+    for begin, end, current in _unchanged_periods(runs, end_us):
+        nodes = {run.node for run in current}
         node = current[0].node if len(nodes) == 1 else None
-        running = {stay.resource for stay in current}
-        runs_twice = len({(stay.resource, stay.node) for stay in current}) > len(running)
-        spread = "twice" if runs_twice else "apart"
-        state = spread if node is None else "started" if len(running) == members else "part"
+        running = {run.resource for run in current}
+        runs_twice = len({(run.resource, run.node) for run in current}) > len(running)
+        if node is None:
+            state = "twice" if runs_twice else "apart"
+        else:
+            state = "started" if len(running) == members else "part"
         bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
     return _merged(bars)
 
@@ -180,7 +183,7 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
     An outage lasts while any member is down; its `number` is 1 if other members ran for a part of it.
     """
     of_members = [bar for lane in members for bar in lane.bars]
-    doubts = _unions(bar._replace(track=0, tracks=1) for bar in of_members if bar.state == "possibly")
+    uncertain_bars = _unions(bar._replace(track=0, tracks=1) for bar in of_members if bar.state == "possibly")
     downs = _unions(bar for bar in of_members if bar.state == "down")
     running = uncovered(bars, downs)
     parts = sorted(bar.begin for bar in bars if bar.state == "part")
@@ -189,18 +192,18 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
     ]
     for state in NOT_RUNNING[1:]:
         outages += uncovered(_unions(bar for bar in of_members if bar.state == state), [*running, *outages])
-    return sorted([*uncovered([*running, *outages], doubts), *doubts], key=attrgetter("begin"))
+    return sorted([*uncovered([*running, *outages], uncertain_bars), *uncertain_bars], key=attrgetter("begin"))
 
 
 def _unions(bars: Iterable[Bar]) -> list[Bar]:
-    """Return the bars in order, those of one node that overlap or touch as one."""
-    found: list[Bar] = []
+    """Merge the bars of one node that overlap or touch, and sort them by time."""
+    merged: list[Bar] = []
     for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
-        if found and found[-1].node == bar.node and bar.begin <= found[-1].end:
-            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end))
+        if merged and merged[-1].node == bar.node and bar.begin <= merged[-1].end:
+            merged[-1] = merged[-1]._replace(end=max(merged[-1].end, bar.end))
         else:
-            found.append(bar)
-    return sorted(found, key=attrgetter("begin"))
+            merged.append(bar)
+    return sorted(merged, key=attrgetter("begin"))
 
 
 def _each_decision_once(marks: Sequence[Mark]) -> Iterator[Mark]:
@@ -213,20 +216,20 @@ def _each_decision_once(marks: Sequence[Mark]) -> Iterator[Mark]:
             times.add(mark.time)
 
 
-def _clone_bars(stays: Sequence[Stay], end_us: int) -> list[Bar]:
+def _clone_bars(runs: Sequence[Stay], end_us: int) -> list[Bar]:
     """Return on how many nodes a clone ran, and on which it was promoted."""
     bars: list[Bar] = []
-    for begin, end, current in _steps(stays, end_us):
-        promoted = {stay.node for stay in current if stay.role == "Promoted"}
+    for begin, end, current in _unchanged_periods(runs, end_us):
+        promoted = {run.node for run in current if run.role == "Promoted"}
         node = next(iter(promoted)) if len(promoted) == 1 else None
-        state = "promoted" if node else "promoted-twice" if promoted else "clone"
-        nodes = {stay.node for stay in current}
+        state = {0: "clone", 1: "promoted"}.get(len(promoted), "promoted-twice")
+        nodes = {run.node for run in current}
         bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
     return _merged(bars)
 
 
 def _merged(bars: Sequence[Bar]) -> list[Bar]:
-    """Return the bars, neighbours that differ only in time as one."""
+    """Merge adjacent bars that differ only in time."""
     merged: list[Bar] = []
     for bar in bars:
         if merged and merged[-1].end == bar.begin and merged[-1]._replace(begin=bar.begin, end=bar.end) == bar:
@@ -250,31 +253,38 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
     for first, second in doubles(incident):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
         add(first.resource, second.begin_us, until_us, "twice", number=2, evidence=lines.get(second.source))
-    for doubt in doubtful_periods(incident):
-        add(doubt.resource, doubt.begin_us, doubt.end_us, "possibly", node=doubt.node, evidence=lines.get(doubt.source))
+    for period in doubtful_periods(incident):
+        add(
+            period.resource,
+            period.begin_us,
+            period.end_us,
+            "possibly",
+            node=period.node,
+            evidence=lines.get(period.source),
+        )
     return bars
 
 
-def uncovered(bars: Iterable[Bar], doubts: Sequence[Bar]) -> list[Bar]:
-    """Return the bars without the parts for which a doubtful time stands."""
-    doubts = sorted(doubts, key=lambda doubt: doubt.begin)
-    begins, latest_ends = [doubt.begin for doubt in doubts], list(accumulate((doubt.end for doubt in doubts), max))
-    found: list[Bar] = []
+def uncovered(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
+    """Return the parts of `bars` that no bar of `covers` overlaps."""
+    covers = sorted(covers, key=lambda cover: cover.begin)
+    begins, latest_ends = [cover.begin for cover in covers], list(accumulate((cover.end for cover in covers), max))
+    remaining: list[Bar] = []
     for bar in bars:
         parts = [bar]
-        for doubt in doubts[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
-            parts[-1:] = _without(parts[-1], doubt) if parts else ()  # the others end before this doubt
-        found += parts
-    return found
+        for cover in covers[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
+            parts[-1:] = _without(parts[-1], cover) if parts else ()  # the others end before this cover
+        remaining += parts
+    return remaining
 
 
-def _without(bar: Bar, doubt: Bar) -> Iterator[Bar]:
+def _without(bar: Bar, cover: Bar) -> Iterator[Bar]:
     """Yield the parts of a bar before and after another one, unless the two are of different nodes."""
-    is_elsewhere = None not in (bar.node, doubt.node) and bar.node != doubt.node
-    if is_elsewhere or bar.begin >= doubt.end or bar.end <= doubt.begin:
+    is_elsewhere = None not in (bar.node, cover.node) and bar.node != cover.node
+    if is_elsewhere or bar.begin >= cover.end or bar.end <= cover.begin:
         yield bar
         return
-    if bar.begin < doubt.begin:
-        yield bar._replace(end=doubt.begin)
-    if bar.end > doubt.end:
-        yield bar._replace(begin=doubt.end)
+    if bar.begin < cover.begin:
+        yield bar._replace(end=cover.begin)
+    if bar.end > cover.end:
+        yield bar._replace(begin=cover.end)

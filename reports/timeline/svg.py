@@ -40,8 +40,10 @@ _HATCHED = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted"
 _HATCHED_EDGE = 4  # pixels
 _WITHOUT_TEXT = ("silent", "busy")
 _BETWEEN_LISTS = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
-_SELECTING = ("how",)  # words of a mark that choose its sentence and do not appear in it
-_LEFT = frozenset({"lost", "fenced", "cut-off", "standby"})  # states in which a node stops running its resources
+_SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
+_DEPARTED_STATES = frozenset(
+    {"lost", "fenced", "cut-off", "standby"}
+)  # states in which a node stops running its resources
 
 
 class Connection(NamedTuple):
@@ -54,7 +56,7 @@ class Connection(NamedTuple):
 
 
 def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, list[Connection]]:
-    """Return the parts of the lines from nodes that left to the resources that they ran, by the `id` of their lane."""
+    """Return the segments of the lines from departed nodes to the resources that they ran, by `id` of the lane."""
     parts: dict[int, list[Connection]] = defaultdict(list)
     for number, node in enumerate(nodes):
         for time in _departures(node):
@@ -73,16 +75,16 @@ def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, l
 
 
 def _departures(node: Lane) -> Iterator[datetime]:
-    """Yield when a node left; what follows at once, such as its fencing, is part of the same."""
-    before = None
+    """Yield the times at which a node left; a state that follows directly, such as "fenced", is the same departure."""
+    previous_state = None
     for bar in node.bars:
-        if bar.state in _LEFT and before not in _LEFT:
+        if bar.state in _DEPARTED_STATES and previous_state not in _DEPARTED_STATES:
             yield bar.begin
-        before = bar.state if bar.state != "silent" else before
+        previous_state = bar.state if bar.state != "silent" else previous_state
 
 
 def _stopped(lane: Lane, node: str, time: datetime) -> bool:
-    """Return whether what a lane shows ran on `node` until shortly after `time`, and not until the end."""
+    """Return whether a lane's resource ran on `node` at `time` and changed state shortly afterwards."""
     ran = [
         bar
         for bar in lane.bars
@@ -100,13 +102,13 @@ class SvgWriter:
     printed: Callable[[str], str]  # a text as the page prints it, in its language
     day: date | None  # the day that times need not repeat
     in_english: str  # the attribute of elements that quote logs
-    folder: str = ""  # in which all files are, so that the page leaves it out
-    _sentences: dict[tuple[object, ...], str] = field(default_factory=dict)  # with places for the words of a mark
+    folder: str = ""  # the common folder of all files, which the page omits
+    _sentences: dict[tuple[object, ...], str] = field(default_factory=dict)  # with placeholders for the words of a mark
 
     def bars(
         self, name: str, bars: Iterable[Bar], taken: Sequence[tuple[float, int, int]], state: SentenceMacro
     ) -> Iterator[Markup]:
-        """Yield the bars of what has this name, with text where the marks at `taken` leave room."""
+        """Yield the bars of the lane `name`, with text where the marks at `taken` leave room."""
         bars, subject = list(bars), self.printed(name)
         height = self.layout.height(bars)
         for bar in bars:
@@ -147,7 +149,7 @@ class SvgWriter:
         )
 
     def _outage_texts(self, bar: Bar, state: SentenceMacro) -> tuple[str, str]:
-        """Return the text in the bar of an outage, in the words of its fact, and a short one."""
+        """Return the long and the short label of an outage's bar."""
 
         def clock(time_us: int) -> str:
             return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
@@ -173,7 +175,7 @@ class SvgWriter:
         return connections(self.layout.timeline.nodes, self.layout.timeline.resources)
 
     def connections(self, lane: Lane, height: int) -> Iterator[Markup]:
-        """Yield the parts that a lane has of the lines from nodes that left; its bars are `height` pixels high."""
+        """Yield a lane's segments of the lines from departed nodes; its bars are `height` pixels high."""
         for part in self._connections.get(id(lane), ()):
             x, begin = self.layout.at(part.time), TOP + height // 2 if part.begins else -_BETWEEN_LISTS
             end = height + 2 * TOP + _BETWEEN_LISTS if part.continues else TOP
@@ -191,9 +193,9 @@ class SvgWriter:
         """Return the sentence of a mark; the macro runs once for marks with the same kinds of words."""
         if mark.times > 1:
             return str(sentence(mark)).strip()
-        key = mark.kind, *((name, word if name in _SELECTING else bool(word)) for name, word in mark.words)
+        key = mark.kind, *((name, word if name in _SELECTOR_WORDS else bool(word)) for name, word in mark.words)
         if key not in self._sentences:
-            places = ((name, word if name in _SELECTING else word and f"%({name})s") for name, word in mark.words)
+            places = ((name, word if name in _SELECTOR_WORDS else word and f"%({name})s") for name, word in mark.words)
             self._sentences[key] = str(sentence(mark._replace(words=tuple(places)))).strip()
         return self._sentences[key] % {name: self.printed(word) for name, word in mark.words}
 

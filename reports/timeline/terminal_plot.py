@@ -11,7 +11,7 @@ from reports.content.report_data import Lane, Timeline
 from reports.text.control_characters import one_line
 from reports.text.language import ENGLISH, Language
 
-COLUMNS, NAMES = 60, 16  # on a terminal of 80 columns
+COLUMNS, NAME_WIDTH = 60, 16  # on a terminal of 80 columns
 MOST_NODES, MOST_RESOURCES = 8, 10  # lines
 # The sign of each state, from the least to the most severe.  Capital letters stand for nodes.
 STATES = {
@@ -62,7 +62,7 @@ MEANING = {
     "×": "failed",
 }
 BLOCKS = " ▁▂▃▄▅▆▇█"
-PLAIN = str.maketrans({"▒": "-", "░": ".", "█": "#", "×": "x", **dict(zip("▁▂▃▄▅▆▇", "..::||#", strict=True))})
+TO_ASCII = str.maketrans({"▒": "-", "░": ".", "█": "#", "×": "x", **dict(zip("▁▂▃▄▅▆▇", "..::||#", strict=True))})
 FAILURES = frozenset("×!lfq2_x?")
 FAILURE_SIGNS = "[×!lfq2_x?]+"
 
@@ -82,16 +82,16 @@ def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, c
         *_failures_first([_row(lane, timeline, columns) for lane in _resources(timeline)], MOST_RESOURCES),
         _density(timeline, say, columns),
     ]
-    return lines if can(encoding) else [row._replace(cells=row.cells.translate(PLAIN)) for row in lines]
+    return lines if can_encode_plot(encoding) else [row._replace(cells=row.cells.translate(TO_ASCII)) for row in lines]
 
 
 def left_out(timeline: Timeline) -> list[int]:
-    """Return how many nodes and resources the lines have no room for."""
+    """Return the numbers of nodes and of resources that do not fit into the plot."""
     lanes = ((_nodes(timeline), MOST_NODES), (_resources(timeline), MOST_RESOURCES))
     return [max(len(of_kind) - most, 0) for of_kind, most in lanes]
 
 
-def can(encoding: str) -> bool:
+def can_encode_plot(encoding: str) -> bool:
     """Return whether an encoding has the characters of the plot."""
     try:
         "".join((*BLOCKS, *STATES.values(), *MARKS.values())).encode(encoding)
@@ -169,7 +169,7 @@ def _density(timeline: Timeline, say: Language, columns: int) -> PlotRow:
 def legend(lines: Sequence[PlotRow], timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH) -> str:
     """Return the meaning of the signs in the lines."""
     shown = set("".join(row.cells for row in lines[:-1]))
-    signs = {sign if can(encoding) else sign.translate(PLAIN): word for sign, word in MEANING.items()}
+    signs = {sign if can_encode_plot(encoding) else sign.translate(TO_ASCII): word for sign, word in MEANING.items()}
     letters = sorted({letter for letter in timeline.letters.values() if letter in shown})
     meanings = [f"{sign} {say(word)}" for sign, word in signs.items() if sign in shown]
     if len(letters) > 1:
@@ -179,8 +179,8 @@ def legend(lines: Sequence[PlotRow], timeline: Timeline, encoding: str = "utf-8"
     return ", ".join(meanings)
 
 
-def short(name: str) -> str:
+def short_name(name: str) -> str:
     """Return a name, without its middle if it is too long, as many names differ only in a number at the end."""
-    most = NAMES - 1
+    most = NAME_WIDTH - 1
     half = most // 2
     return name if len(name) <= most else f"{name[: half - 1]}..{name[-half:]}"

@@ -6,8 +6,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.audit.audit import audit_of
-from ha_report.audit.fence_trial_plan import questions_of
-from ha_report.audit.last_success import last_proof_of_device
+from ha_report.audit.fence_trial_plan import power_queries
+from ha_report.audit.last_success import last_success_of_device
 from ha_report.commands.main import main
 from ha_report.incident.results.audit import FenceTrialResult, Holds, Trial
 from ha_report.reading import read_incident
@@ -65,7 +65,7 @@ def test_a_device_that_was_not_asked_stays_untried(tmp_path):
 def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
     text = cib(constraints=ban("node02", "st"), devices=device(pcmk_host_map="node01:7;node02:8"), count=3)
     with reading(tmp_path, text) as (incident, _):
-        asked = {(row.target, row.plug, row.node) for row in questions_of(incident)}
+        asked = {(row.target, row.plug, row.node) for row in power_queries(incident)}
     assert asked == {("node01", "7", "node03"), ("node02", "8", "node03")}
 
 
@@ -80,7 +80,7 @@ def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
 def test_a_device_has_as_much_time_as_for_a_fencing(own, properties, seconds, tmp_path):
     text = cib(devices=device(pcmk_host_list="node01 node02", **own), **properties)
     with reading(tmp_path, text) as (incident, _):
-        assert {row.timeout_s for row in questions_of(incident)} == {seconds}
+        assert {row.timeout_s for row in power_queries(incident)} == {seconds}
 
 
 def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
@@ -124,5 +124,5 @@ def test_a_device_that_failed_is_not_credited_with_the_fencing_by_another(tmp_pa
         f"{head.format(3)}targeting node02 by node01 for pacemaker-controld.95@node01: OK (complete)\n"
     )
     with reading(tmp_path, files={"node01/messages": log}) as (incident, _):
-        assert last_proof_of_device(incident, "st").startswith("These files show no fencing by st.")
-        assert last_proof_of_device(incident, "pdu").startswith("pdu last fenced a node")
+        assert last_success_of_device(incident, "st").startswith("These files show no fencing by st.")
+        assert last_success_of_device(incident, "pdu").startswith("pdu last fenced a node")

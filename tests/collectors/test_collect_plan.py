@@ -12,7 +12,7 @@ from collectors.description import description
 from collectors.node import collected_items
 from collectors.node.program import CollectionScope, program
 from collectors.node.ssh import Access
-from ha_report.commands.collect import UNMASKED, collect
+from ha_report.commands.collect import UNMASKED_WARNING, collect
 from ha_report.commands.collect_job import fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.errors import DestinationInTheWay
@@ -134,7 +134,7 @@ def test_a_map_of_pseudonyms_is_in_the_way_only_of_another(tmp_path):
 @pytest.mark.parametrize(("option", "warns"), [("--redact", False), ("--no-redact", True)])
 def test_a_warning_comes_only_where_secrets_are_not_masked(tmp_path, option, warns):
     done = run("-n", "web1", option, "incident")
-    assert (UNMASKED in done.stderr) == warns
+    assert (UNMASKED_WARNING in done.stderr) == warns
     assert f"{NO_SSH} could not be run" in done.stderr
     assert list(tmp_path.iterdir()) == []
 

@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from ha_report.fleet import optional_packages
-from ha_report.fleet.optional_packages import PACKAGES, MissingExtra, extra, missing, require
+from ha_report.fleet.optional_packages import PACKAGES, MissingExtra, import_optional, missing, require
 from tests.support.paths import ROOT
 
 if sys.version_info >= (3, 11):
@@ -71,11 +71,11 @@ def test_the_first_package_that_is_not_installed_is_named():
     with pytest.raises(MissingExtra, match=r"^no_such_package is not installed"):
         require("json", "no_such_package", "no_other_package")
     with pytest.raises(MissingExtra, match=r"^no_such_package is not installed"):
-        extra("no_such_package.core")
+        import_optional("no_such_package.core")
 
 
 def test_a_package_that_is_broken_is_not_called_missing(tmp_path, monkeypatch):
     (tmp_path / "broken_package.py").write_text("import no_such_package\n")
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.raises(ModuleNotFoundError, match="no_such_package"):
-        extra("broken_package")
+        import_optional("broken_package")

@@ -124,7 +124,7 @@ def test_after_an_update_all_can_be_analysed_again(tmp_path, write_bundle):
 
 
 def test_a_scheduler_that_is_not_there_is_said(monkeypatch):
-    monkeypatch.setattr(workers, "PATIENCE_S", 1)
+    monkeypatch.setattr(workers, "CONNECT_TIMEOUT_S", 1)
     with socket.socket() as closed:  # a port of this test, on which nothing listens
         closed.bind(("127.0.0.1", 0))
         address = f"tcp://127.0.0.1:{closed.getsockname()[1]}"

@@ -5,7 +5,7 @@ from datetime import datetime, timezone
 from ha_report.incident.model.core import base_name
 from ha_report.placement.model import ResourceKind
 from ha_report.placement.reasons.explain import Explainer
-from ha_report.placement.schedule import evaluate, situation_of
+from ha_report.placement.schedule import evaluate, scheduler_result
 from parsers.text import xml_tree
 
 NOW = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
@@ -79,7 +79,7 @@ def cib(resources=APP, constraints="", states=(), quorum="1", standby=None, **pr
 
 def situation(text):
     """Return what the cluster decides on a CIB."""
-    return situation_of(*evaluate(xml_tree.parse(text.encode()).root, NOW))
+    return scheduler_result(*evaluate(xml_tree.parse(text.encode()).root, NOW))
 
 
 def answers(text, name="app"):

@@ -4,7 +4,7 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.placement.cib.values import INFINITY, added, count_of, milliseconds, moment
+from ha_report.placement.cib.values import INFINITY, count_of, milliseconds, parse_date, score_sum
 
 
 @pytest.mark.parametrize(
@@ -12,7 +12,7 @@ from ha_report.placement.cib.values import INFINITY, added, count_of, millisecon
     [(5, -7, -2), (INFINITY, -5, INFINITY), (-5, INFINITY, INFINITY), (INFINITY, -INFINITY, -INFINITY), (900_000, 900_000, INFINITY)],
 )  # fmt: skip
 def test_an_infinite_score_outweighs_others(first, second, expected):
-    assert added(first, second) == expected
+    assert score_sum(first, second) == expected
 
 
 @pytest.mark.parametrize(("text", "expected"), [("2", 2), ("0", 0), ("-1", 0), ("many", 3), (None, 3)])
@@ -30,4 +30,4 @@ def test_a_duration_has_a_unit_or_the_form_of_iso_8601(text, expected):
 
 @pytest.mark.parametrize("text", ["2026-02-01 12:30", "2026-032T12:30", "2026-02-01T13:30+01:00"])
 def test_a_time_may_have_the_day_of_the_year_or_a_zone(text):
-    assert moment(text) == datetime(2026, 2, 1, 12, 30, tzinfo=timezone.utc)
+    assert parse_date(text) == datetime(2026, 2, 1, 12, 30, tzinfo=timezone.utc)

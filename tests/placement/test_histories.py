@@ -4,8 +4,8 @@ import hashlib
 
 import pytest
 
-from ha_report.placement.cib.elements import Implied
-from ha_report.placement.cib.operations import OnFail, is_newer, on_fail_of
+from ha_report.placement.cib.elements import ImplicitElement
+from ha_report.placement.cib.operations import OnFail, compare_age, on_fail_of
 from tests.placement.cibs import (
     APP,
     FENCE_DEVICE,
@@ -193,7 +193,7 @@ def test_after_a_migration_the_history_of_the_target_says_where_a_resource_may_b
 
 def result(name, call, transition=1, controller="a", time=NOON):
     magic = f"0:0;1:{transition}:0:{controller}"
-    return Implied(
+    return ImplicitElement(
         "lrm_rsc_op", {"id": name, "call-id": str(call), "transition-magic": magic, "last-rc-change": str(time)}, 1
     )
 
@@ -212,8 +212,8 @@ def result(name, call, transition=1, controller="a", time=NOON):
 )
 def test_results_are_ordered_by_number_time_and_transition(first, second, on_a_node, across_nodes):
     pair = result("first", **first), result("second", **second)
-    assert (is_newer(*pair), is_newer(*pair, same_node=False)) == (on_a_node, across_nodes)
-    assert (is_newer(*pair[::-1]), is_newer(*pair[::-1], same_node=False)) == (-on_a_node, -across_nodes)
+    assert (compare_age(*pair), compare_age(*pair, same_node=False)) == (on_a_node, across_nodes)
+    assert (compare_age(*pair[::-1]), compare_age(*pair[::-1], same_node=False)) == (-on_a_node, -across_nodes)
 
 
 def monitor(interval="10s", **more):

@@ -13,7 +13,7 @@ from ha_report.errors import UserError
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.model.core import base_name
-from reports.summary.state_lines import calm_parts
+from reports.summary.state_lines import overall_parts
 from tests.support import small_cases
 from tests.support.all_cases import FIELD, folder_of
 from tests.support.incidents import incident_of, set_date
@@ -28,7 +28,7 @@ NAMES = [name for name in (*small_cases.NAMES, *FIELD) if random.Random(name).ra
 def states(incident):
     """Return the statements on the end of the files that are known to be true or false."""
     state = service_state(incident)
-    is_calm = any(part.kind == "good" for part in calm_parts(incident, state, is_sure=True))
+    is_calm = any(part.kind == "good" for part in overall_parts(incident, state, is_sure=True))
     is_down = any(outage.trouble == "down" for outage in state.outages) or any(
         node.is_known for node in state.members.down
     )

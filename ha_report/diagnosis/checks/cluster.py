@@ -23,9 +23,9 @@ from ha_report.incident.model.node_system import SystemSetting
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
+from ha_report.placement.cib.values import INFINITY, milliseconds, score_sum, whole_number
 from ha_report.placement.cib_at_time import scheduled
-from ha_report.placement.model import Resource, ResourceKind, Role, holders
+from ha_report.placement.model import Resource, ResourceKind, Role, with_ancestors
 from ha_report.translation import Phrase
 
 TWO = 2
@@ -186,7 +186,7 @@ def _allowed_with_companions(incident: Incident, resource: Resource) -> list[str
     allowed = allowed_nodes(incident, resource, LEFT_BY_MOVES)
     waiting, seen = [resource], {resource}
     while waiting:
-        for holder in holders(waiting.pop()):
+        for holder in with_ancestors(waiting.pop()):
             for colocation in holder.this_with:
                 primary = colocation.primary
                 if colocation.score >= INFINITY and colocation.attribute == "#uname" and primary not in seen:
@@ -205,12 +205,12 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
     cib = scheduled(incident)
     nodes = [node for node in cib.moment.nodes if not node.is_in_bundle] if cib else []
     is_symmetric = cib is not None and is_on(cib.moment.options, "symmetric-cluster")
-    is_exclusive = any(holder.exclusive_probes for holder in holders(resource))
+    is_exclusive = any(holder.exclusive_probes for holder in with_ancestors(resource))
     scores = {node.id: 0 for node in nodes if is_symmetric and not is_exclusive}
-    for location in (location for holder in holders(resource) for location in holder.locations):
+    for location in (location for holder in with_ancestors(resource) for location in holder.locations):
         if location.role != Role.PROMOTED and not location.id.startswith(("node-health", *ignored)):
             for node_id, score in location.scores.items():
-                scores[node_id] = added(scores.get(node_id, 0), score)
+                scores[node_id] = score_sum(scores.get(node_id, 0), score)
     only_full = resource.is_fence_device or resource.is_connection
     return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (only_full and node.is_remote)]
 

@@ -32,10 +32,10 @@ from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.assign import reaches_threshold
-from ha_report.placement.assignment.capacity import strategy
+from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
-from ha_report.placement.cib_at_time import Scheduled, scheduled
+from ha_report.placement.cib_at_time import LatestCib, scheduled
 from ha_report.placement.model import Resource, ResourceKind
 
 
@@ -162,9 +162,9 @@ def _spare_node(incident: Incident) -> Verdicts:
 @check("capacity")
 def _capacity(incident: Incident) -> Verdicts:
     cib = scheduled(incident)
-    if cib is None or (strategy(cib.moment) != "default" and not cib.has_state):
+    if cib is None or (placement_strategy(cib.moment) != "default" and not cib.has_state):
         yield NO_CIB
-    elif strategy(cib.moment) != "default":
+    elif placement_strategy(cib.moment) != "default":
         moving: dict[str, list[Resource]] = defaultdict(list)
         for service in filter(_moves, services(incident)):
             moving[service.runs_on[0]].append(service.instances[0])
@@ -179,7 +179,7 @@ def _moves(service: CheckedService) -> bool:
     return stays and bool(service.spares) and instance.outermost.kind != ResourceKind.CLONE
 
 
-def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Resource]) -> Violation | None:
+def _room_for(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
     """Return the first kind of capacity of which the other nodes together have too little left."""
     others = [node for node in cib.moment.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()

@@ -24,7 +24,7 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import NO_OWNER
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, shown_name
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, configured_id
 from ha_report.translation import Phrase
 
 _DEEPEST = 8  # links; a rule can ban the very resource that sets its attribute
@@ -179,12 +179,12 @@ def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
     user = max(placed, key=lambda each: each.utilization.get(name, 0), default=None)
     if user is None or not user.utilization.get(name):
         return
-    words = {"resource": shown_name(user), "amount": str(user.utilization[name]), "name": name, "node": reason.node}
-    if any(shown_name(each) == reason.resource and each.priority < user.priority for each in resources):
+    words = {"resource": configured_id(user), "amount": str(user.utilization[name]), "name": name, "node": reason.node}
+    if any(configured_id(each) == reason.resource and each.priority < user.priority for each in resources):
         text = Phrase("{resource} has a higher priority, and takes {amount} of {name} on {node}", **words)
     else:
         text = Phrase("{resource} takes {amount} of {name} on {node}", **words)
-    yield Reason("capacity-taken", text, user.element.line, shown_name(user), shown_name(user), reason.node)
+    yield Reason("capacity-taken", text, user.element.line, configured_id(user), configured_id(user), reason.node)
 
 
 def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:

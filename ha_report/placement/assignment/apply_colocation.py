@@ -5,10 +5,10 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, and the functions pcm
 
 from enum import Enum
 
-from ha_report.placement.assignment.choose_node import settle, sorted_places
-from ha_report.placement.assignment.colocated_scores import value_of
-from ha_report.placement.cib.values import INFINITY, added, is_true, total
-from ha_report.placement.model import Colocation, Node, Resource, ResourceKind, Role, any_open, copied
+from ha_report.placement.assignment.choose_node import assign_to_node, best_nodes_first
+from ha_report.placement.assignment.colocated_scores import colocation_attribute
+from ha_report.placement.cib.values import INFINITY, is_true, score_sum, total
+from ha_report.placement.model import Colocation, Node, Resource, ResourceKind, Role, any_node_allowed, copy_scores
 
 
 class Effect(Enum):
@@ -20,7 +20,7 @@ class Effect(Enum):
 
 
 def effect_of(dependent: Resource, primary: Resource, colocation: Colocation, *, preview: bool = False) -> Effect:
-    """Return what a colocation affects: for an instance that has its node, whether it is promoted there."""
+    """Return whether a colocation affects the dependent's location, its role (once it is assigned), or nothing."""
     if not preview and primary.unassigned:
         return Effect.NOTHING
     inner = dependent.inside
@@ -59,22 +59,22 @@ def _apply_to_scores(dependent: Resource, primary: Resource, colocation: Colocat
     target = primary.assigned_to
     if target is None and colocation.score < 0:
         return
-    work = copied(dependent.places)
-    value = value_of(target, colocation, primary)
-    for place in work.values():
+    work = copy_scores(dependent.places)
+    value = colocation_attribute(target, colocation, primary)
+    for node_score in work.values():
         if target is None:
-            place.score = added(-colocation.score, place.score)
-        elif value_of(place.node, colocation, dependent) == value:
+            node_score.score = score_sum(-colocation.score, node_score.score)
+        elif colocation_attribute(node_score.node, colocation, dependent) == value:
             if colocation.score < INFINITY:
-                place.score = added(colocation.score, place.score)
+                node_score.score = score_sum(colocation.score, node_score.score)
         elif colocation.score >= INFINITY:
-            place.score = -INFINITY
-    if abs(colocation.score) >= INFINITY or any_open(work):
+            node_score.score = -INFINITY
+    if abs(colocation.score) >= INFINITY or any_node_allowed(work):
         dependent.places = work
 
 
 def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Colocation) -> int:
-    """Change how much speaks for promoting the dependent resource."""
+    """Apply a colocation to the dependent's promotion priority, and return the change."""
     node, target = dependent.assigned_to, primary.assigned_to
     if node is None:
         return 0
@@ -82,12 +82,12 @@ def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Coloc
     if target is not None and role not in (Role.UNKNOWN, primary.inside.next_role):
         return 0
     sign = -1 if colocation.dependent_role == Role.UNPROMOTED else 1
-    if value_of(node, colocation, dependent) != value_of(target, colocation, primary):
+    if colocation_attribute(node, colocation, dependent) != colocation_attribute(target, colocation, primary):
         if colocation.score < INFINITY or colocation.dependent_role != Role.PROMOTED:
             return 0
         sign = -1
     delta = sign * colocation.score
-    dependent.priority = added(delta, dependent.priority)
+    dependent.priority = score_sum(delta, dependent.priority)
     return delta
 
 
@@ -98,7 +98,7 @@ def _apply_to_group(group: Resource, primary: Resource, colocation: Colocation) 
         return 0
     else:
         delta = total(apply(member, primary, colocation, for_dependent=False) for member in group.children)
-    group.priority = added(delta, group.priority) if delta else group.priority
+    group.priority = score_sum(delta, group.priority) if delta else group.priority
     return delta
 
 
@@ -116,7 +116,7 @@ def _apply_with_group(dependent: Resource, group: Resource, colocation: Colocati
 def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
     if clone.promotable and colocation.primary_role != Role.UNKNOWN:
         if dependent.unassigned:
-            _go_where_in_role(dependent, clone, colocation)
+            _colocate_with_role(dependent, clone, colocation)
             return 0
         if colocation.dependent_role == Role.PROMOTED:
             return _promote_with(dependent, clone, colocation)
@@ -125,7 +125,7 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
         if instance is not None:
             return apply(dependent, instance, colocation, for_dependent=True)
         if colocation.score >= INFINITY:
-            settle(dependent, None, force=True)
+            assign_to_node(dependent, None, force=True)
         return 0
     if colocation.score >= INFINITY:
         hosts = [instance.only_node() for instance in clone.children if not instance.any("blocked")]
@@ -135,9 +135,9 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
 
 
 def keep_only(dependent: Resource, scores: dict[str, int]) -> None:
-    """Ban a resource from all nodes but some, and add scores to these."""
-    for identifier, place in dependent.places.items():
-        place.score = added(place.score, scores[identifier]) if identifier in scores else -INFINITY
+    """Ban a resource from the nodes that are not in `scores`, and add the scores to the others."""
+    for identifier, node_score in dependent.places.items():
+        node_score.score = score_sum(node_score.score, scores[identifier]) if identifier in scores else -INFINITY
 
 
 def _interleaves(colocation: Colocation) -> bool:
@@ -153,20 +153,22 @@ def _matches(instance: Resource, node: Node | None, role: Role, colocation: Colo
     where = instance.only_node()
     if where is None or colocation is None:
         return where is not None and where is node
-    return value_of(where, colocation, instance) == value_of(node, colocation, instance)
+    return colocation_attribute(where, colocation, instance) == colocation_attribute(node, colocation, instance)
 
 
 def compatible_instance(
     dependent: Resource, clone: Resource, role: Role = Role.UNKNOWN, colocation: Colocation | None = None
 ) -> Resource | None:
-    """Return the instance of a clone on the node of a resource, or on the best node that this may still get."""
+    """Return the instance of `clone` on the dependent's node, or on its best allowed node if it is unassigned."""
     node = dependent.only_node()
-    nodes = [node] if node is not None else [place.node for place in sorted_places(dependent.places, None)]
-    return next((each for node in nodes for each in clone.children if _matches(each, node, role, colocation)), None)
+    nodes = [node] if node is not None else [node_score.node for node_score in best_nodes_first(dependent.places, None)]
+    return next(
+        (instance for node in nodes for instance in clone.children if _matches(instance, node, role, colocation)), None
+    )
 
 
-def _go_where_in_role(dependent: Resource, clone: Resource, colocation: Colocation) -> None:
-    """Let a resource run where instances have the role that it needs."""
+def _colocate_with_role(dependent: Resource, clone: Resource, colocation: Colocation) -> None:
+    """Prefer, or require, the nodes where instances of `clone` have the colocation's primary role."""
     hosts: dict[str, int] = {}
     for instance in clone.children:
         node = instance.only_node()
@@ -182,16 +184,16 @@ def _go_where_in_role(dependent: Resource, clone: Resource, colocation: Colocati
 def _prefer(dependent: Resource, clone: Resource, node: Node, colocation: Colocation) -> None:
     if colocation.score >= INFINITY:
         return
-    value = value_of(node, colocation, clone)
-    for place in dependent.places.values():
-        if value_of(place.node, colocation, dependent) == value:
-            place.score = added(place.score, colocation.score)
+    value = colocation_attribute(node, colocation, clone)
+    for node_score in dependent.places.values():
+        if colocation_attribute(node_score.node, colocation, dependent) == value:
+            node_score.score = score_sum(node_score.score, colocation.score)
 
 
 def _promote_with(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
     """Promote an instance where the other clone has one in the wanted role, and only there if this is mandatory."""
     if compatible_instance(dependent, clone, colocation.primary_role, colocation) is not None:
-        dependent.priority = added(dependent.priority, colocation.score)
+        dependent.priority = score_sum(dependent.priority, colocation.score)
         return colocation.score
     if colocation.score >= INFINITY:
         dependent.priority = -INFINITY
@@ -205,7 +207,7 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
         if container is not None:
             return apply(dependent, container, colocation, for_dependent=True)
         if colocation.score >= INFINITY:
-            settle(dependent, None, force=True)
+            assign_to_node(dependent, None, force=True)
         return 0
     containers = [replica.container for replica in bundle.replicas]
     if colocation.score < INFINITY:
@@ -223,9 +225,14 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
 
 def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | None:
     node = dependent.only_node()
-    nodes = [node] if node and node.host else [place.node for place in sorted_places(dependent.places, None)]
+    nodes = (
+        [node] if node and node.host else [node_score.node for node_score in best_nodes_first(dependent.places, None)]
+    )
     containers = [replica.container for replica in bundle.replicas]
-    return next((box for node in nodes for box in containers if _matches(box, node.host, Role.UNKNOWN, None)), None)
+    return next(
+        (container for node in nodes for container in containers if _matches(container, node.host, Role.UNKNOWN, None)),
+        None,
+    )
 
 
 _APPLY = {

@@ -6,8 +6,8 @@ Source: Pacemaker's lib/pacemaker: pcmk__primitive_assign, pcmk__group_assign, p
 from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply
-from ha_report.placement.assignment.capacity import ban_small_nodes, strategy
-from ha_report.placement.assignment.choose_node import settle, sorted_places
+from ha_report.placement.assignment.capacity import ban_insufficient_capacity, placement_strategy
+from ha_report.placement.assignment.choose_node import assign_to_node, best_nodes_first
 from ha_report.placement.assignment.colocated_scores import add_dependent_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import assign_instances, compare_instances, sort_instances
@@ -25,28 +25,28 @@ from ha_report.placement.model import (
     Resource,
     ResourceKind,
     Role,
-    any_open,
-    copied,
+    any_node_allowed,
+    copy_scores,
 )
 
 
 class Assigner:
-    """Assigns the resources of one moment to nodes."""
+    """Assigns the resources of a cluster to nodes."""
 
-    def __init__(self, moment: ClusterModel, *, with_all_scores: bool = True) -> None:
-        """Prepare for one moment; without `with_all_scores`, scores that decide nothing may be left out."""
-        self._moment, self._with_all_scores = moment, with_all_scores
+    def __init__(self, cluster: ClusterModel, *, with_all_scores: bool = True) -> None:
+        """Without `with_all_scores`, scores that cannot affect the placement may be skipped."""
+        self._cluster, self._with_all_scores = cluster, with_all_scores
         self._by_kind = {
             ResourceKind.PRIMITIVE: self._primitive,
             ResourceKind.GROUP: self._group,
             ResourceKind.CLONE: self._clone,
             ResourceKind.BUNDLE: self._bundle,
         }
-        self.scores: dict[tuple[Resource, str], int] = {}  # of primitives when they were decided
-        self.loads: dict[Resource, dict[str, int]] = {}  # resources that nodes already had then
+        self.scores: dict[tuple[Resource, str], int] = {}  # by primitive and node id, at assignment
+        self.loads: dict[Resource, dict[str, int]] = {}  # number of resources on each node, at assignment
 
     def assign(self, resource: Resource, prefer: Node | None = None, *, stop_if_fail: bool = True) -> Node | None:
-        """Decide where a resource goes, and first where those go that it depends on."""
+        """Assign a resource to a node, after the resources that it depends on."""
         return self._by_kind[resource.kind](resource, prefer, stop_if_fail)
 
     def _primitive(self, resource: Resource, prefer: Node | None, stop_if_fail: bool) -> Node | None:
@@ -60,7 +60,7 @@ class Assigner:
         resource.assigning = True
         self._apply_colocations(resource)
         self._apply_roles(resource)
-        self.scores |= {(resource, name): place.score for name, place in resource.places.items()}
+        self.scores |= {(resource, name): node_score.score for name, node_score in resource.places.items()}
         self._choose(resource, prefer, stop_if_fail=stop_if_fail)
         resource.assigning = False
         if resource.is_connection:
@@ -73,52 +73,54 @@ class Assigner:
         for mandatory in (True, False):
             for colocation in with_others:
                 if (abs(colocation.score) >= INFINITY) == mandatory:
-                    self._go_with(resource, colocation)
+                    self._apply_this_with(resource, colocation)
             for colocation in others_with:
                 if (abs(colocation.score) >= INFINITY) == mandatory:
                     add_dependent_scores(colocation, resource)
 
-    def _go_with(self, resource: Resource, colocation: Colocation) -> None:
-        """Apply a colocation; one that would only prevent a promotion, or is weak, does not leave it without a node."""
+    def _apply_this_with(self, resource: Resource, colocation: Colocation) -> None:
+        """Apply a colocation; undo it if it leaves no node and is only for promotion or has a finite negative score."""
         is_optional = colocation.dependent_role >= Role.PROMOTED or -INFINITY < colocation.score < 0
-        before = copied(resource.places) if is_optional else None
+        before = copy_scores(resource.places) if is_optional else None
         if colocation.primary.unassigned:
             self.assign(colocation.primary)
         apply(resource, colocation.primary, colocation, for_dependent=True)
-        if before is not None and not any_open(resource.places):
+        if before is not None and not any_node_allowed(resource.places):
             resource.places = before
 
     def _apply_roles(self, resource: Resource) -> None:
-        moment = self._moment
+        cluster = self._cluster
         if resource.next_role == Role.STOPPED:
-            moment.set_place_of_all(resource, -INFINITY)
-        elif resource.next_role > resource.role and not moment.quorate and moment.no_quorum_policy == "freeze":
+            cluster.set_place_of_all(resource, -INFINITY)
+        elif resource.next_role > resource.role and not cluster.quorate and cluster.no_quorum_policy == "freeze":
             resource.next_role = resource.role
-        if is_on(moment.options, "fencing-enabled") and not moment.has_fencing:
+        if is_on(cluster.options, "fencing-enabled") and not cluster.has_fencing:
             resource.managed = False
 
     def _choose(self, resource: Resource, prefer: Node | None, *, stop_if_fail: bool) -> None:
-        moment = self._moment
+        cluster = self._cluster
         if not resource.managed:
             resource.next_role = resource.role
             node = resource.current_node
-            settle(resource, NodeScore(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail)
-        elif is_on(moment.options, "stop-all-resources"):
-            settle(resource, None, force=True, stop_if_fail=stop_if_fail)
+            assign_to_node(
+                resource, NodeScore(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail
+            )
+        elif is_on(cluster.options, "stop-all-resources"):
+            assign_to_node(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:
-            self.loads[resource] = {name: place.node.assigned for name, place in resource.places.items()}
-            most_free = ban_small_nodes(moment, resource)
+            self.loads[resource] = {name: node_score.node.assigned for name, node_score in resource.places.items()}
+            most_free = ban_insufficient_capacity(cluster, resource)
             if resource.unassigned:
-                place = self._best(resource, prefer or most_free)
-                settle(resource, place, stop_if_fail=stop_if_fail)
+                node_score = self._best(resource, prefer or most_free)
+                assign_to_node(resource, node_score, stop_if_fail=stop_if_fail)
 
     def _best(self, resource: Resource, prefer: Node | None) -> NodeScore | None:
-        """Return the node with the best score: of equal ones the preferred one, then that on which it runs."""
+        """Return the node with the best score; ties go to `prefer`, then to the current node."""
         current = resource.current_node
-        places = sorted_places(resource.places, current, strategy(self._moment))
-        if not places:
+        node_scores = best_nodes_first(resource.places, current, placement_strategy(self._cluster))
+        if not node_scores:
             return None
-        best = places[0]
+        best = node_scores[0]
         preferred = resource.places.get(prefer.id) if prefer is not None else None
         if preferred is not None and preferred.score >= best.score and preferred.is_open:
             return preferred
@@ -128,11 +130,14 @@ class Assigner:
             return best
         if not current.is_available or current.score < 0:
             return best
-        return next((place for place in places if place.score == best.score and place.node is current), best)
+        return next(
+            (node_score for node_score in node_scores if node_score.score == best.score and node_score.node is current),
+            best,
+        )
 
     def _connection_assigned(self, connection: Resource) -> None:
         """Note whether a remote node can be used, now that it is known where its connection goes."""
-        node = self._moment.node(connection.id)
+        node = self._cluster.node(connection.id)
         if node is None:
             return
         if connection.assigned_to is not None and connection.next_role != Role.STOPPED:
@@ -165,27 +170,27 @@ class Assigner:
         for colocation in this_with(clone):
             self.assign(colocation.primary, prefer, stop_if_fail=stop_if_fail)
         dependents = clone.with_this
-        if not self._with_all_scores and fills_all_nodes(self._moment, clone):
+        if not self._with_all_scores and fills_all_nodes(self._cluster, clone):
             clone.with_this = []  # most of the work in a large cluster
         for colocation in with_this(clone):
             add_dependent_scores(colocation, clone)
         sort_instances(clone.children)
-        assign_instances(self._moment, self.assign, clone, clone.children)
+        assign_instances(self._cluster, self.assign, clone, clone.children)
         clone.with_this = dependents
         if clone.promotable:
-            set_roles(self._moment, clone)
+            set_roles(self._cluster, clone)
         clone.unassigned = clone.assigning = False
 
     def _bundle(self, bundle: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
         bundle.assigning = True
         containers = sorted((replica.container for replica in bundle.replicas), key=cmp_to_key(compare_instances))
-        assign_instances(self._moment, self.assign, bundle, containers)
+        assign_instances(self._cluster, self.assign, bundle, containers)
         for replica in bundle.replicas:
             self._replica(replica, prefer, stop_if_fail=stop_if_fail)
         if bundle.child is not None:
             inside = {replica.node.id for replica in bundle.replicas if replica.node is not None}
-            for name, place in bundle.child.places.items():
-                place.score = 0 if name in inside else -INFINITY
+            for name, node_score in bundle.child.places.items():
+                node_score.score = 0 if name in inside else -INFINITY
             self.assign(bundle.child, prefer, stop_if_fail=stop_if_fail)
         bundle.assigning = bundle.unassigned = False
 
@@ -200,34 +205,34 @@ class Assigner:
             self.assign(connection, prefer, stop_if_fail=stop_if_fail)
         if child is None or child.parent is None:
             return
-        for place in child.places.values():
-            if place.node is not replica.node:
-                place.score = -INFINITY
-            elif not reaches_threshold(self._moment, child, place.node):
-                place.score = INFINITY
+        for node_score in child.places.values():
+            if node_score.node is not replica.node:
+                node_score.score = -INFINITY
+            elif not reaches_threshold(self._cluster, child, node_score.node):
+                node_score.score = INFINITY
         child.parent.assigning = True
         self.assign(child, replica.node, stop_if_fail=stop_if_fail)
         child.parent.assigning = False
 
 
-def fills_all_nodes(moment: ClusterModel, resource: Resource) -> bool:
-    """Return whether a resource is a clone with an instance for each node, so that its dependents have no say in its place."""
+def fills_all_nodes(cluster: ClusterModel, resource: Resource) -> bool:
+    """Return whether a resource is a plain clone with an instance on every node, which its dependents cannot influence."""
     is_plain = (
         resource.kind == ResourceKind.CLONE
         and resource.parent is None
         and not resource.promotable
         and not resource.unique
     )
-    return is_plain and resource.instance_max >= len(moment.nodes) and strategy(moment) == "default"
+    return is_plain and resource.instance_max >= len(cluster.nodes) and placement_strategy(cluster) == "default"
 
 
-def reaches_threshold(moment: ClusterModel, resource: Resource, node: Node) -> bool:
+def reaches_threshold(cluster: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return whether a resource failed so often on a node that it is banned from it (migration-threshold)."""
     if resource.migration_threshold == 0 or resource.ignores_failure:
         return False
-    return fail_count(moment, resource, node, launched=True).failures >= resource.migration_threshold
+    return fail_count(cluster, resource, node, launched=True).failures >= resource.migration_threshold
 
 
-def is_worn_out(moment: ClusterModel, resource: Resource, node: Node) -> bool:
-    """Return the same, unless the cluster is about to clear these failures."""
-    return node.id not in resource.cleared_on and reaches_threshold(moment, resource, node)
+def is_banned_by_fail_count(cluster: ClusterModel, resource: Resource, node: Node) -> bool:
+    """Return whether a resource has reached its migration-threshold on a node, and the failures are not being cleared."""
+    return node.id not in resource.cleared_on and reaches_threshold(cluster, resource, node)

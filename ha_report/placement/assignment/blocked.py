@@ -19,7 +19,7 @@ from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY, is_true, line_of
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, holders
+from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, with_ancestors
 
 _Step = tuple[Resource, str]  # the "begin" or the "end" of its start
 
@@ -62,16 +62,16 @@ class Blocks:
         )
 
 
-def find_blocks(moment: ClusterModel) -> Blocks:
-    """Find what cannot start; as one resource waits for another, look until nothing changes."""
+def find_blocks(cluster: ClusterModel) -> Blocks:
+    """Find the blocked starts and promotions, iterating until no further resource is blocked."""
     blocks = Blocks()
-    if (loop := order_loop(moment)) is not None:
+    if (loop := order_loop(cluster)) is not None:
         blocks.starts = dict.fromkeys(loop.resources, StartBlocker("loop", loop=loop))
     orders: dict[Resource, list[Order]] = defaultdict(list)
-    for order in moment.orders:
+    for order in cluster.orders:
         orders[order.then].append(order)
     waiting = [
-        inner for resource in moment.resources for inner in resource.walk() if inner.kind == ResourceKind.PRIMITIVE
+        inner for resource in cluster.resources for inner in resource.walk() if inner.kind == ResourceKind.PRIMITIVE
     ]
     waiting = [resource for resource in waiting if resource.managed and resource.assigned_to is not None]
     has_changed = True
@@ -79,12 +79,12 @@ def find_blocks(moment: ClusterModel) -> Blocks:
         has_changed = False
         for resource in waiting:
             if resource not in blocks.starts:
-                block = next(_start_blocks(moment, blocks, orders, resource), None)
+                block = next(_start_blocks(cluster, blocks, orders, resource), None)
                 if block is not None:
                     blocks.starts[resource] = block
                     has_changed = True
             if resource.next_role == Role.PROMOTED and resource not in blocks.promotions:
-                block = next(_promotion_blocks(moment, blocks, orders, resource), None)
+                block = next(_promotion_blocks(cluster, blocks, orders, resource), None)
                 if block is not None:
                     blocks.promotions[resource] = block
                     has_changed = True
@@ -93,16 +93,16 @@ def find_blocks(moment: ClusterModel) -> Blocks:
 
 
 def _start_blocks(
-    moment: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
+    cluster: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
 ) -> Iterator[StartBlocker]:
     """Yield what keeps a resource from starting."""
-    if _lacks_quorum(moment, resource):
-        yield _no_quorum(moment)
+    if _lacks_quorum(cluster, resource):
+        yield _no_quorum(cluster)
     yield from _by_orders(blocks, orders, resource, "start")
     yield from _by_nesting(blocks, resource)
-    yield from _by_fencing(moment, resource)
-    for holder in holders(resource):
-        for colocation in holder.this_with:
+    yield from _by_fencing(cluster, resource)
+    for ancestor in with_ancestors(resource):
+        for colocation in ancestor.this_with:
             is_mandatory = colocation.score >= INFINITY and colocation.dependent_role != Role.PROMOTED
             is_possible = colocation.primary_role != Role.PROMOTED or colocation.primary.top.promotable
             if is_mandatory and is_possible and _is_blocked(blocks, colocation.primary):
@@ -110,40 +110,40 @@ def _start_blocks(
 
 
 def _promotion_blocks(
-    moment: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
+    cluster: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
 ) -> Iterator[StartBlocker]:
     """Yield what keeps an instance from the promoted role."""
-    if not moment.quorate and moment.no_quorum_policy == "demote":
-        yield _no_quorum(moment)
+    if not cluster.quorate and cluster.no_quorum_policy == "demote":
+        yield _no_quorum(cluster)
     yield from _by_orders(blocks, orders, resource, "promote")
 
 
-def _no_quorum(moment: ClusterModel) -> StartBlocker:
-    line = line_of(option(moment.options, "no-quorum-policy")) or moment.document.root.line  # it has have-quorum
+def _no_quorum(cluster: ClusterModel) -> StartBlocker:
+    line = line_of(option(cluster.options, "no-quorum-policy")) or cluster.document.root.line  # it has have-quorum
     return StartBlocker("no-quorum", line=line)
 
 
 def _is_blocked(blocks: Blocks, resource: Resource) -> bool:
-    """Return whether nothing of a resource can start, though it has a node."""
+    """Return whether all primitives of a resource that are assigned to a node are unable to start."""
     primitives = [inner for inner in resource.walk() if not inner.children and inner.assigned_to is not None]
     return bool(primitives) and all(primitive in blocks.starts for primitive in primitives)
 
 
-def _lacks_quorum(moment: ClusterModel, resource: Resource) -> bool:
-    if moment.quorate or resource.requires == "nothing" or moment.no_quorum_policy == "ignore":
+def _lacks_quorum(cluster: ClusterModel, resource: Resource) -> bool:
+    if cluster.quorate or resource.requires == "nothing" or cluster.no_quorum_policy == "ignore":
         return False
-    if moment.no_quorum_policy == "freeze":
+    if cluster.no_quorum_policy == "freeze":
         return not resource.active_on
-    if moment.no_quorum_policy == "demote":
+    if cluster.no_quorum_policy == "demote":
         return resource.role not in (Role.PROMOTED, Role.UNPROMOTED)
-    return moment.no_quorum_policy == "stop"
+    return cluster.no_quorum_policy == "stop"
 
 
 def _by_orders(
     blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource, action: str
 ) -> Iterator[StartBlocker]:
-    for holder in holders(resource):
-        for order in orders.get(holder, ()):
+    for ancestor in with_ancestors(resource):
+        for order in orders.get(ancestor, ()):
             if order.then_action == action and not _is_satisfied(blocks, order, resource):
                 runs_elsewhere = order.first_action == "start" and blocks.is_up(order.first[0])
                 node = resource.assigned_to if runs_elsewhere else None
@@ -164,16 +164,16 @@ def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
 
 
 def _reached_for(reaches: Callable[[Resource], bool], order: Order, first: Resource, resource: Resource) -> bool:
-    """Return whether a resource is ready; an interleaved instance only asks the one on its node."""
-    both_many = first.kind == ResourceKind.CLONE and order.then.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
-    if both_many and is_true(order.then.meta.get("interleave")):
-        near = [instance for instance in first.children if resource.assigned_to in instance.nodes()]
-        return any(map(reaches, near))
+    """Return whether `first` reaches the required state; with interleave, only its instance on the same node counts."""
+    are_both_cloned = first.kind == ResourceKind.CLONE and order.then.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
+    if are_both_cloned and is_true(order.then.meta.get("interleave")):
+        local_instances = [instance for instance in first.children if resource.assigned_to in instance.nodes()]
+        return any(map(reaches, local_instances))
     return reaches(first)
 
 
 def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
-    """Yield what a resource is part of, or runs inside, and that does not run."""
+    """Yield the group member, container or remote connection that a resource waits for."""
     group = resource.parent
     if group is not None and group.kind == ResourceKind.GROUP and group.ordered:
         number = group.children.index(resource)
@@ -193,33 +193,33 @@ def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
         yield StartBlocker("connection", connection, line=connection.element.line)
 
 
-def _by_fencing(moment: ClusterModel, resource: Resource) -> Iterator[StartBlocker]:
+def _by_fencing(cluster: ClusterModel, resource: Resource) -> Iterator[StartBlocker]:
     """Yield a node on which the resource may still run: a lost one that cannot be fenced, or one that is joining."""
     for node in resource.active_on:
-        if node is not resource.assigned_to and node.unclean and not can_fence(moment, node):
+        if node is not resource.assigned_to and node.unclean and not can_fence(cluster, node):
             yield StartBlocker("fencing", line=node.state_line, node=node)
     if not resource.active_on:
-        for node in moment.nodes:
+        for node in cluster.nodes:
             if node.pending and node.online and not node.unclean and node.id not in resource.probed_on:
                 yield StartBlocker("joining", line=node.state_line, node=node)
 
 
 class OrderLoop(NamedTuple):
-    """Resources that wait for each other, and the constraints that make them; the order in a group needs none."""
+    """Resources that wait for each other in a cycle, and the explicit order constraints in that cycle."""
 
     resources: tuple[Resource, ...]
     orders: tuple[Order, ...]
 
 
-def order_loop(moment: ClusterModel) -> OrderLoop | None:
+def order_loop(cluster: ClusterModel) -> OrderLoop | None:
     """Return a loop among the starts that the cluster plans; None if there is none."""
     orders: dict[tuple[_Step, _Step], Order] = {
         ((first, "end"), (order.then, "begin")): order
-        for order in moment.orders
+        for order in cluster.orders
         if order.first_action == order.then_action == "start" and not order.needed
         for first in order.first
     }
-    steps = _steps_of_starts(moment)
+    steps = _steps_of_starts(cluster)
     for before, after in orders:
         steps.add(after, before)
     try:
@@ -231,10 +231,10 @@ def order_loop(moment: ClusterModel) -> OrderLoop | None:
     return None
 
 
-def _steps_of_starts(moment: ClusterModel) -> TopologicalSorter[_Step]:
+def _steps_of_starts(cluster: ClusterModel) -> TopologicalSorter[_Step]:
     """Return the order of starts without constraints: members start within their group or clone."""
     steps: TopologicalSorter[_Step] = TopologicalSorter()
-    for resource in (inner for outer in moment.resources for inner in outer.walk()):
+    for resource in (inner for outer in cluster.resources for inner in outer.walk()):
         if not resource.children and resource.managed and resource.assigned_to is not None and not resource.active_on:
             steps.add((resource, "end"), (resource, "begin"))
         for member in resource.children:

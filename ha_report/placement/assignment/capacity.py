@@ -15,9 +15,9 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Colocation, Node, Resource, ResourceKind
 
 
-def strategy(moment: ClusterModel) -> str:
-    """Return how the cluster spreads resources."""
-    return (option(moment.options, "placement-strategy") or "default").lower()
+def placement_strategy(cluster: ClusterModel) -> str:
+    """Return the value of the cluster option placement-strategy."""
+    return (option(cluster.options, "placement-strategy") or "default").lower()
 
 
 def has_capacity(node: Node, need: dict[str, int]) -> bool:
@@ -25,16 +25,16 @@ def has_capacity(node: Node, need: dict[str, int]) -> bool:
     return all(amount <= node.capacity.get(name, 0) for name, amount in need.items())
 
 
-def ban_small_nodes(moment: ClusterModel, resource: Resource) -> Node | None:
-    """Ban a resource from nodes without capacity for it and all that must go with it.
+def ban_insufficient_capacity(cluster: ClusterModel, resource: Resource) -> Node | None:
+    """Ban a resource from the nodes that lack capacity for it and the resources colocated with it.
 
-    If no node can hold all of them, it only needs capacity for itself; return the node with the most of it.
+    If no node fits them all, only the resource's utilization counts, and the node with the most capacity is returned.
     """
-    if strategy(moment) == "default":
+    if placement_strategy(cluster) == "default":
         return None
     together = colocated(resource)
     need = dict(_needed(together))
-    nodes = [place.node for place in resource.places.values() if place.is_open]
+    nodes = [node_score.node for node_score in resource.places.values() if node_score.is_open]
     is_any_capable = any(has_capacity(node, need) for node in nodes)
     for node in nodes:
         if not has_capacity(node, need if is_any_capable else resource.utilization):
@@ -59,12 +59,12 @@ def _add_colocated(found: list[Resource], resource: Resource, origin: Resource) 
         return
     for colocation in this_with(resource):
         is_tied = colocation.primary is not origin and colocation.score >= INFINITY
-        if is_tied and _moves(colocation, resource, colocation.primary):
+        if is_tied and _affects_location(colocation, resource, colocation.primary):
             _add_colocated(found, colocation.primary, origin)
     for colocation in with_this(resource):
         is_unsure = resource.kind == ResourceKind.CLONE and colocation.dependent.kind != ResourceKind.CLONE
         is_tied = colocation.dependent is not origin and not is_unsure and colocation.score >= INFINITY
-        if is_tied and _moves(colocation, colocation.dependent, resource):
+        if is_tied and _affects_location(colocation, colocation.dependent, resource):
             _add_colocated(found, colocation.dependent, origin)
 
 
@@ -72,7 +72,7 @@ def _is_instance(resource: Resource) -> bool:
     return resource.parent is not None and resource.parent.kind == ResourceKind.CLONE
 
 
-def _moves(colocation: Colocation, dependent: Resource, primary: Resource) -> bool:
+def _affects_location(colocation: Colocation, dependent: Resource, primary: Resource) -> bool:
     return effect_of(dependent, primary, colocation, preview=True) == Effect.LOCATION
 
 
@@ -86,7 +86,7 @@ def _needed(resources: list[Resource]) -> Counter[str]:
 
 
 def _parts(resource: Resource, all_resources: list[Resource]) -> list[Resource]:
-    """Return the primitives that count for a resource in the sum, and are not counted by themselves."""
+    """Return the primitives whose utilization counts for `resource`, except members already in `all_resources`."""
     if not resource.unassigned:
         return []
     if resource.kind == ResourceKind.PRIMITIVE:

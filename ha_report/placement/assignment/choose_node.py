@@ -1,4 +1,4 @@
-"""Orders the nodes that a resource may run on, and settles on one of them.
+"""Sorts the allowed nodes of a resource, and assigns it to one of them or unassigns it.
 
 Source: Pacemaker's lib/pacemaker/pcmk_sched_nodes.c (compare_nodes) and pcmk_sched_resource.c (pcmk__assign_resource).
 """
@@ -6,7 +6,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_nodes.c (compare_nodes) and pcmk_sc
 from functools import cmp_to_key
 
 from ha_report.placement.cib.values import INFINITY, compared
-from ha_report.placement.model import Node, NodeScore, Places, Resource, Role
+from ha_report.placement.model import Node, NodeScore, NodeScores, Resource, Role
 
 
 def compare_capacities(first: Node, second: Node) -> int:
@@ -21,48 +21,52 @@ def take_capacity(node: Node, resource: Resource, *, sign: int = 1) -> None:
         node.capacity[name] = node.capacity.get(name, 0) - sign * need
 
 
-def sorted_places(places: Places, active: Node | None, strategy: str = "default") -> list[NodeScore]:
-    """Return the places, the best one first: by score, free capacity, number of resources, and name."""
+def best_nodes_first(node_scores: NodeScores, active: Node | None, strategy: str = "default") -> list[NodeScore]:
+    """Sort node scores with the best node first: by score, free capacity, number of resources, and name."""
 
-    def key(place: NodeScore) -> tuple[int, int, bool, str]:
-        score = place.score if place.node.is_available else -INFINITY
+    def key(node_score: NodeScore) -> tuple[int, int, bool, str]:
+        score = node_score.score if node_score.node.is_available else -INFINITY
         if strategy == "minimal":
-            return -score, 0, False, place.node.name
-        return -score, place.node.assigned, place.node is not active, place.node.name
+            return -score, 0, False, node_score.node.name
+        return -score, node_score.node.assigned, node_score.node is not active, node_score.node.name
 
     if strategy != "balanced":
-        return sorted(places.values(), key=key)
+        return sorted(node_scores.values(), key=key)
 
     def compare(first: NodeScore, second: NodeScore) -> int:
         ours, theirs = key(first), key(second)
         return compared(ours[0], theirs[0]) or compare_capacities(first.node, second.node) or compared(ours, theirs)
 
-    return sorted(places.values(), key=cmp_to_key(compare))
+    return sorted(node_scores.values(), key=cmp_to_key(compare))
 
 
-def settle(resource: Resource, place: NodeScore | None, *, force: bool = False, stop_if_fail: bool = True) -> None:
+def assign_to_node(
+    resource: Resource, node_score: NodeScore | None, *, force: bool = False, stop_if_fail: bool = True
+) -> None:
     """Assign a resource to a node, or to none; without `force`, only if it may run there."""
     if resource.children:
         for inner in resource.children:
-            settle(inner, place, force=force, stop_if_fail=stop_if_fail)
+            assign_to_node(inner, node_score, force=force, stop_if_fail=stop_if_fail)
         return
-    is_allowed = place is not None and place.score >= 0 and (place.node.is_available or place.node.is_guest)
-    release(resource)
+    is_allowed = (
+        node_score is not None and node_score.score >= 0 and (node_score.node.is_available or node_score.node.is_guest)
+    )
+    unassign(resource)
     resource.unassigned = False
-    if place is None or not (force or is_allowed):
+    if node_score is None or not (force or is_allowed):
         resource.next_role = Role.STOPPED if stop_if_fail else resource.next_role
         return
-    resource.assigned_to, resource.assigned_score = place.node, place.score
-    place.count += 1
-    place.node.assigned += 1
-    take_capacity(place.node, resource)
+    resource.assigned_to, resource.assigned_score = node_score.node, node_score.score
+    node_score.count += 1
+    node_score.node.assigned += 1
+    take_capacity(node_score.node, resource)
 
 
-def release(resource: Resource) -> None:
-    """Take back the decision on where a resource goes."""
+def unassign(resource: Resource) -> None:
+    """Undo the assignment of a resource."""
     resource.unassigned = True
     for inner in resource.children:
-        release(inner)
+        unassign(inner)
     node = resource.assigned_to
     if node is not None and not resource.children:
         resource.assigned_to = None

@@ -1,4 +1,4 @@
-"""Which colocations count for a resource: its own, and those of the group, clone or bundle that holds it.
+"""Lists the colocations that apply to a resource, including those inherited from its group, clone or bundle.
 
 Source: Pacemaker's lib/pacemaker: the functions pcmk__with_*_colocations and pcmk__*_with_colocations.
 """
@@ -21,36 +21,36 @@ def this_with(resource: Resource) -> list[Colocation]:
 
 
 def _sorted(found: Iterable[Colocation], key: Callable[[Colocation], tuple[int, int, int, str]]) -> list[Colocation]:
-    """Sort as the scheduler does, which inserts each before those that are as important."""
+    """Sort as the scheduler does: among equal keys, the later colocation comes first."""
     return sorted(found, key=key, reverse=True)[::-1]
 
 
-def _inherited(holder: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:
-    """Yield the colocations of `holder`, and of what holds that, in which `resource` is the primary or the dependent one."""
-    own = holder.with_this if is_primary else holder.this_with
-    if holder.kind == ResourceKind.PRIMITIVE and holder is not resource:
-        yield from (colocation for colocation in own if colocation.explicit)
-    elif _counts(holder, resource, is_primary=is_primary):
-        yield from own
-        if holder.parent is not None:
-            yield from _inherited(holder.parent, resource, is_primary=is_primary)
-        for member in holder.children if holder.kind == ResourceKind.GROUP and holder.colocated else ():
+def _inherited(ancestor: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:
+    """Yield the colocations of `ancestor` and its parents that apply to `resource`, as primary or as dependent."""
+    direct = ancestor.with_this if is_primary else ancestor.this_with
+    if ancestor.kind == ResourceKind.PRIMITIVE and ancestor is not resource:
+        yield from (colocation for colocation in direct if colocation.explicit)
+    elif _inherits_all(ancestor, resource, is_primary=is_primary):
+        yield from direct
+        if ancestor.parent is not None:
+            yield from _inherited(ancestor.parent, resource, is_primary=is_primary)
+        for member in ancestor.children if ancestor.kind == ResourceKind.GROUP and ancestor.colocated else ():
             if member is not resource:
                 yield from _inherited(member, resource, is_primary=is_primary)
-    elif holder.kind == ResourceKind.GROUP and holder.children and not is_primary:
-        before = holder.children[: holder.children.index(resource)]
+    elif ancestor.kind == ResourceKind.GROUP and ancestor.children and not is_primary:
+        before = ancestor.children[: ancestor.children.index(resource)]
         if any(not member.managed for member in before):
-            yield from (colocation for colocation in own if colocation.score >= INFINITY)
+            yield from (colocation for colocation in direct if colocation.score >= INFINITY)
 
 
-def _counts(holder: Resource, resource: Resource, *, is_primary: bool) -> bool:
-    """Return whether all colocations of `holder` count: a group's last member has to be there, and its first one leads."""
-    if holder.kind == ResourceKind.GROUP:
-        return bool(holder.children) and resource in (holder, holder.children[-1 if is_primary else 0])
-    return holder.kind in (ResourceKind.PRIMITIVE, ResourceKind.CLONE) or _counts_for_bundle(holder, resource)
+def _inherits_all(ancestor: Resource, resource: Resource, *, is_primary: bool) -> bool:
+    """Return whether `resource` inherits all colocations: in a group, the last member as primary, the first as dependent."""
+    if ancestor.kind == ResourceKind.GROUP:
+        return bool(ancestor.children) and resource in (ancestor, ancestor.children[-1 if is_primary else 0])
+    return ancestor.kind in (ResourceKind.PRIMITIVE, ResourceKind.CLONE) or _inherits_from_bundle(ancestor, resource)
 
 
-def _counts_for_bundle(bundle: Resource, resource: Resource) -> bool:
+def _inherits_from_bundle(bundle: Resource, resource: Resource) -> bool:
     """Return whether a bundle's colocations count: for its containers, and for the promotion of what runs inside."""
     if resource is bundle or resource.is_container:
         return True

@@ -7,12 +7,12 @@ from collections.abc import Callable
 from functools import cache, cmp_to_key, partial
 from typing import Protocol
 
-from ha_report.placement.assignment.choose_node import release
+from ha_report.placement.assignment.choose_node import unassign
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Node, NodeScore, Places, Resource, copied
+from ha_report.placement.model import Node, NodeScore, NodeScores, Resource, copy_scores
 
 
 class Assign(Protocol):
@@ -22,8 +22,8 @@ class Assign(Protocol):
         """Assign the resource."""
 
 
-def _shared_places(instance: Resource) -> Places:
-    """Return the places of the clone or bundle, which count its instances."""
+def _parent_node_scores(instance: Resource) -> NodeScores:
+    """Return the node scores of an instance's clone or bundle, which also count the instances on each node."""
     return instance.places if instance.parent is None else instance.parent.places
 
 
@@ -52,7 +52,7 @@ def compare_instances(
         return by_place or (node is None) - (other is None)
     if node.is_available != other.is_available:
         return other.is_available - node.is_available
-    shared = _shared_places(first).get(node.id), _shared_places(second).get(other.id)
+    shared = _parent_node_scores(first).get(node.id), _parent_node_scores(second).get(other.id)
     if shared[0] is None or shared[1] is None:
         return (shared[0] is None) - (shared[1] is None)
     score = colocated_score or _colocated_score
@@ -69,41 +69,45 @@ def _allowed_current_node(instance: Resource) -> tuple[Node | None, bool]:
     node = instance.current_node
     if node is None:
         return None, False
-    place = instance.places.get(node.id)
-    return (None, True) if place is None or place.score < 0 else (node, False)
+    node_score = instance.places.get(node.id)
+    return (None, True) if node_score is None or node_score.score < 0 else (node, False)
 
 
 def _colocated_score(instance: Resource, node: Node) -> int:
-    """Return how much the node of an instance suits what is colocated with it."""
-    places = {node.id: NodeScore(node, node.score)}
+    """Return the score of an instance's node, including the preferences of colocated resources."""
+    node_scores = {node.id: NodeScore(node, node.score)}
     for colocation in this_with(instance):
-        places = add_scores(colocation.primary, instance, places, colocation, colocation.score / INFINITY, Selection())
+        node_scores = add_scores(
+            colocation.primary, instance, node_scores, colocation, colocation.score / INFINITY, Selection()
+        )
     for colocation in with_this(instance):
         if has_influence(colocation, instance):
             factor, selection = colocation.score / INFINITY, Selection(only_positive=True)
-            places = add_scores(colocation.dependent, instance, places, colocation, factor, selection)
-    return places[node.id].score
+            node_scores = add_scores(colocation.dependent, instance, node_scores, colocation, factor, selection)
+    return node_scores[node.id].score
 
 
-def assign_instances(moment: ClusterModel, assign: Assign, holder: Resource, instances: list[Resource]) -> None:
+def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource, instances: list[Resource]) -> None:
     """Assign instances up to the maximum, first those that can stay where they run."""
     available = 0
-    for place in holder.places.values():
-        place.count = 0
-        available += place.node.is_available
-    optimal = max(holder.instance_max // available if available else 0, 1)
+    for node_score in collective.places.values():
+        node_score.count = 0
+        available += node_score.node.is_available
+    optimal = max(collective.instance_max // available if available else 0, 1)
     assigned = 0
     for instance in instances:
-        if assigned < holder.instance_max and instance.unassigned:
+        if assigned < collective.instance_max and instance.unassigned:
             node = _preferred_node(instance, optimal)
             if node is not None:
-                assigned += _stays(assign, holder, instance, node, holder.instance_max - assigned)
+                assigned += _assign_to_current_node(
+                    assign, collective, instance, node, collective.instance_max - assigned
+                )
     for instance in instances:
         if not instance.unassigned:
             continue
-        if assigned >= holder.instance_max:
-            moment.set_place_of_all(instance, -INFINITY)
-        elif _assign(assign, holder, instance, None) is not None:
+        if assigned >= collective.instance_max:
+            cluster.set_place_of_all(instance, -INFINITY)
+        elif _assign(assign, collective, instance, None) is not None:
             assigned += 1
 
 
@@ -112,51 +116,53 @@ def _preferred_node(instance: Resource, optimal: int) -> Node | None:
     node = instance.current_node
     if node is None or instance.failed or not node.is_available or node.score < 0:
         return None
-    place = _shared_places(instance).get(node.id)
-    return None if place is not None and place.count >= optimal else node
+    node_score = _parent_node_scores(instance).get(node.id)
+    return None if node_score is not None and node_score.count >= optimal else node
 
 
-def _stays(assign: Assign, holder: Resource, instance: Resource, node: Node, available: int) -> bool:
-    """Try to leave an instance on its node; what that moves elsewhere first is reserved for others."""
-    place = instance.places.get(node.id)
-    if place is None or not place.is_open:
+def _assign_to_current_node(
+    assign: Assign, collective: Resource, instance: Resource, node: Node, available: int
+) -> bool:
+    """Try to keep an instance on `node`; if another node wins, reserve that for another instance and retry."""
+    node_score = instance.places.get(node.id)
+    if node_score is None or not node_score.is_open:
         return False
     before = {part: part.places for part in instance.walk()}
-    shared, chosen = holder.places, None
-    for part, places in before.items():
-        part.places = copied(places)
-    holder.places = copied(shared)
+    shared, chosen = collective.places, None
+    for part, node_scores in before.items():
+        part.places = copy_scores(node_scores)
+    collective.places = copy_scores(shared)
     for _ in range(available):
-        chosen = _assign(assign, holder, instance, node)
+        chosen = _assign(assign, collective, instance, node)
         if chosen is node:
             break
-        for part, places in before.items():
-            part.places = copied(places)
+        for part, node_scores in before.items():
+            part.places = copy_scores(node_scores)
         if chosen is None:
             instance.unassigned = True
             break
-        release(instance)
+        unassign(instance)
         chosen = None
-    holder.places = shared
+    collective.places = shared
     if chosen is not None:
         _count(instance, chosen)
     return chosen is not None
 
 
 def _count(instance: Resource, node: Node) -> None:
-    place = _shared_places(instance).get(node.id)
-    if place is not None:
-        place.count += 1
+    node_score = _parent_node_scores(instance).get(node.id)
+    if node_score is not None:
+        node_score.count += 1
 
 
-def _assign(assign: Assign, holder: Resource, instance: Resource, prefer: Node | None) -> Node | None:
+def _assign(assign: Assign, collective: Resource, instance: Resource, prefer: Node | None) -> Node | None:
     if instance.assigning:
         return None
-    for name, place in instance.places.items():
-        shared = _shared_places(instance).get(name)
-        is_full = shared is None or shared.score < 0 or shared.count >= holder.node_max
-        if is_full or instance.removed or not place.node.is_available:
-            place.score = -INFINITY
+    for name, node_score in instance.places.items():
+        shared = _parent_node_scores(instance).get(name)
+        is_full = shared is None or shared.score < 0 or shared.count >= collective.node_max
+        if is_full or instance.removed or not node_score.node.is_available:
+            node_score.score = -INFINITY
             for inner in instance.children:
                 if name in inner.places:
                     inner.places[name].score = -INFINITY

@@ -11,7 +11,7 @@ from ha_report.placement.assignment.colocated_scores import Selection, add_score
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
-from ha_report.placement.cib.values import INFINITY, added, score_of
+from ha_report.placement.cib.values import INFINITY, score_of, score_sum
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, NodeScore, Resource, Role
 
@@ -19,12 +19,12 @@ from ha_report.placement.model import Node, NodeScore, Resource, Role
 def add_promotion_scores(clone: Resource) -> None:
     """Prefer nodes on which an instance can be promoted."""
     for instance in clone.children:
-        for place in instance.places.values():
-            if not place.node.is_available:
+        for node_score in instance.places.values():
+            if not node_score.node.is_available:
                 continue
-            score = promotion_score(instance, place.node) or 0
+            score = promotion_score(instance, node_score.node) or 0
             if score > 0:
-                place.score = added(place.score, score)
+                node_score.score = score_sum(node_score.score, score)
             instance.priority = max(instance.priority, score)
 
 
@@ -52,29 +52,29 @@ def _attribute(resource: Resource, node: Node, name: str) -> str | None:
 
 def _applies(resource: Resource, node: Node) -> bool:
     """Return whether a node's score is for this instance, and not for another one that runs there."""
-    place = resource.places.get(node.id)
-    if place is None or place.score < 0:
+    node_score = resource.places.get(node.id)
+    if node_score is None or node_score.score < 0:
         return False
     if not resource.unique:
         name = base_name(resource.id)
-        same = [inner for inner in resource.top.walk() if not inner.children and base_name(inner.id) == name]
-        active = next((instance for instance in same if node in instance.active_on), None)
-        if active is resource or (active is None and any(node.id in instance.probed_on for instance in same)):
+        instances = [inner for inner in resource.top.walk() if not inner.children and base_name(inner.id) == name]
+        active = next((instance for instance in instances if node in instance.active_on), None)
+        if active is resource or (active is None and any(node.id in instance.probed_on for instance in instances)):
             return True
     is_new = not resource.active_on and not resource.probed_on
     return is_new or node.id in resource.probed_on or node in resource.active_on
 
 
-def set_roles(moment: ClusterModel, clone: Resource) -> None:
+def set_roles(cluster: ClusterModel, clone: Resource) -> None:
     """Promote the instances with the highest priority, up to the maximum."""
-    for place in clone.places.values():
-        place.count = 0
+    for node_score in clone.places.values():
+        node_score.count = 0
     for instance in clone.children:
         _set_priority(clone, instance)
-    _sort(moment, clone)
+    _sort(cluster, clone)
     promoted = 0
     for instance in clone.children:
-        promoted += _set_role(moment, clone, instance, promoted)
+        promoted += _set_role(cluster, clone, instance, promoted)
 
 
 def _set_priority(clone: Resource, instance: Resource) -> None:
@@ -92,28 +92,28 @@ def _set_priority(clone: Resource, instance: Resource) -> None:
         instance.priority = -INFINITY
     for location in (*instance.locations, *clone.locations):
         if location.role == Role.PROMOTED and node.id in location.scores:
-            instance.priority = added(instance.priority, location.scores[node.id])
+            instance.priority = score_sum(instance.priority, location.scores[node.id])
     for colocation in this_with(instance):
         apply(instance, colocation.primary, colocation, for_dependent=True)
     instance.promotion_priority = INFINITY if wanted == Role.PROMOTED else instance.priority
 
 
-def _sort(moment: ClusterModel, clone: Resource) -> None:
-    """Sort the instances by promotion priority, with the wishes of what goes with the promoted one."""
+def _sort(cluster: ClusterModel, clone: Resource) -> None:
+    """Sort the instances by promotion priority, including the preferences of resources colocated with the promoted role."""
     clone.promotion_sorted = clone.sharing_scores = True
     for instance in clone.children:
         node = instance.only_node()
         if instance.promotion_priority >= 0 and node is not None and node.id in clone.places:
-            place = clone.places[node.id]
-            place.score = added(instance.promotion_priority, place.score)
+            node_score = clone.places[node.id]
+            node_score.score = score_sum(instance.promotion_priority, node_score.score)
     selection = Selection(only_active=True, only_positive=True)
     for colocation in with_this(clone):
         if colocation.primary_role == Role.PROMOTED and has_influence(colocation):
             factor = colocation.score / INFINITY
             clone.places = add_scores(colocation.dependent, clone, clone.places, colocation, factor, selection)
     for ticket in clone.tickets:
-        if ticket.role == Role.PROMOTED and not has_ticket(moment, ticket.ticket):
-            moment.set_place_of_all(clone, -INFINITY)
+        if ticket.role == Role.PROMOTED and not has_ticket(cluster, ticket.ticket):
+            cluster.set_place_of_all(clone, -INFINITY)
     for instance in clone.children:
         _set_promotion_priority(clone, instance)
     clone.children.sort(key=cmp_to_key(_compare))
@@ -138,24 +138,24 @@ def _compare(first: Resource, second: Resource) -> int:
     )
 
 
-def _set_role(moment: ClusterModel, clone: Resource, instance: Resource, promoted: int) -> bool:
+def _set_role(cluster: ClusterModel, clone: Resource, instance: Resource, promoted: int) -> bool:
     """Set the role that an instance will have; return whether it is promoted."""
-    place = None
+    node_score = None
     if instance.promotion_priority >= 0 and (promoted < clone.promoted_max or not clone.managed):
-        place = _place_of_promotion(clone, instance)
-    is_frozen = instance.role < Role.PROMOTED and not moment.quorate and moment.no_quorum_policy == "freeze"
-    if place is None or is_frozen:
+        node_score = _promotion_node(clone, instance)
+    is_frozen = instance.role < Role.PROMOTED and not cluster.quorate and cluster.no_quorum_policy == "freeze"
+    if node_score is None or is_frozen:
         for part in instance.walk():
             part.next_role = Role.UNPROMOTED if part.nodes() else Role.STOPPED
         return False
-    place.count += 1
+    node_score.count += 1
     for part in instance.walk():
         part.next_role = Role.PROMOTED if part.next_role == Role.UNKNOWN else part.next_role
     return True
 
 
-def _place_of_promotion(clone: Resource, instance: Resource) -> NodeScore | None:
-    if any(_place_of_promotion(clone, inner) is None for inner in instance.children):
+def _promotion_node(clone: Resource, instance: Resource) -> NodeScore | None:
+    if any(_promotion_node(clone, inner) is None for inner in instance.children):
         return None
     node = instance.only_node()
     if node is None:
@@ -165,6 +165,6 @@ def _place_of_promotion(clone: Resource, instance: Resource) -> NodeScore | None
             return None
     elif instance.priority < 0 or not node.is_available or (node.launcher and not node.launcher.assigned_to):
         return None
-    place = clone.places.get(node.id)
-    is_full = place is not None and place.count >= clone.promoted_node_max and instance.managed
-    return None if is_full else place
+    node_score = clone.places.get(node.id)
+    is_full = node_score is not None and node_score.count >= clone.promoted_node_max and instance.managed
+    return None if is_full else node_score

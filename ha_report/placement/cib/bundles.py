@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, child, implied_settings
+from ha_report.placement.cib.elements import ImplicitElement, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings
 from ha_report.placement.cib.values import INFINITY, count_of
@@ -18,9 +18,9 @@ _LAST_HOST = 253  # of a network whose addresses end in 1 to 254
 _NOT_IN_AN_ID = when_used(r"[^\w.-]")
 
 
-def read_bundle(moment: ClusterModel, element: Element) -> Resource:
-    """Read a bundle and all in it."""
-    bundle = read_settings(moment, element, None)
+def read_bundle(cluster: ClusterModel, element: Element) -> Resource:
+    """Read a bundle and create its implicit resources."""
+    bundle = read_settings(cluster, element, None)
     container = child(element, *_CONTAINERS)
     if container is None:
         return bundle
@@ -33,16 +33,16 @@ def read_bundle(moment: ClusterModel, element: Element) -> Resource:
         bundle.node_max = 1
     inner = child(element, "primitive")
     if inner is not None:
-        bundle.child = read_resource(moment, _clone(bundle, inner, promoted), bundle)
-    _add_replicas(moment, bundle, container.tag, network)
+        bundle.child = read_resource(cluster, _clone(bundle, inner, promoted), bundle)
+    _add_replicas(cluster, bundle, container.tag, network)
     if bundle.child is not None:
         bundle.children.append(bundle.child)
-    allow_by_default(moment, bundle)
+    allow_by_default(cluster, bundle)
     return bundle
 
 
-def _clone(bundle: Resource, inner: Element, promoted: int) -> Implied:
-    """Return the clone that the cluster makes of what runs inside a bundle."""
+def _clone(bundle: Resource, inner: Element, promoted: int) -> ImplicitElement:
+    """Return the implicit clone of a bundle's primitive."""
     meta = {
         "ordered": "true",
         "clone-max": str(bundle.instance_max),
@@ -52,34 +52,36 @@ def _clone(bundle: Resource, inner: Element, promoted: int) -> Implied:
     if promoted:
         meta |= {"promotable": "true", "promoted-max": str(promoted)}
     name = f"{bundle.id}-{'master' if promoted else 'clone'}"
-    return Implied("clone", {"id": name}, inner.line, [implied_settings("meta_attributes", meta, inner.line), inner])
+    return ImplicitElement(
+        "clone", {"id": name}, inner.line, [implied_settings("meta_attributes", meta, inner.line), inner]
+    )
 
 
-def _add_replicas(moment: ClusterModel, bundle: Resource, agent: str, network: Element | None) -> None:
+def _add_replicas(cluster: ClusterModel, bundle: Resource, agent: str, network: Element | None) -> None:
     address = network.attrib.get("ip-range-start") if network is not None else None
     for number in range(bundle.instance_max):
         inner = bundle.child.children[number] if bundle.child is not None else None
-        container = _implied(moment, bundle, f"{bundle.id}-{agent}-{number}", "heartbeat", agent)
+        container = _implied(cluster, bundle, f"{bundle.id}-{agent}-{number}", "heartbeat", agent)
         container.is_container = True
         replica = Replica(number, container, child=inner)
         bundle.replicas.append(replica)
         if address is not None:
-            replica.address = _implied(moment, bundle, f"{bundle.id}-ip-{address}", "heartbeat", "IPaddr2")
+            replica.address = _implied(cluster, bundle, f"{bundle.id}-ip-{address}", "heartbeat", "IPaddr2")
             address = _next_address(address)
         if inner is not None:
             inner.exclusive_probes = True
-            _connect(moment, bundle, replica, inner)
+            _connect(cluster, bundle, replica, inner)
             container.utilization, inner.utilization = inner.utilization, container.utilization
 
 
 def _implied(
-    moment: ClusterModel, bundle: Resource, name: str, provider: str, agent: str, meta: dict[str, str] | None = None
+    cluster: ClusterModel, bundle: Resource, name: str, provider: str, agent: str, meta: dict[str, str] | None = None
 ) -> Resource:
     """Add a primitive that belongs to a replica."""
     attributes = {"id": _NOT_IN_AN_ID.sub(".", name), "class": "ocf", "provider": provider, "type": agent}
     line = bundle.element.line
-    element = Implied("primitive", attributes, line, [implied_settings("meta_attributes", meta or {}, line)])
-    resource = read_resource(moment, element, bundle)
+    element = ImplicitElement("primitive", attributes, line, [implied_settings("meta_attributes", meta or {}, line)])
+    resource = read_resource(cluster, element, bundle)
     bundle.children.append(resource)
     return resource
 
@@ -94,14 +96,14 @@ def _next_address(address: str) -> str | None:
     return f"{found[1]}.{third}.{last}"
 
 
-def _connect(moment: ClusterModel, bundle: Resource, replica: Replica, inner: Resource) -> None:
-    """Make the inside of a container a node on which only its own instance runs."""
+def _connect(cluster: ClusterModel, bundle: Resource, replica: Replica, inner: Resource) -> None:
+    """Create the guest node and the remote connection of a replica; only `inner` may run on that node."""
     name = f"{bundle.id}-{replica.number}"
-    if moment.resource(name) is not None:
+    if cluster.resource(name) is not None:
         name = f"pcmk-internal-{inner.id}-remote-{replica.number}"
-    node = moment.node(name) or add_node(moment, name, name, is_remote=True)
+    node = cluster.node(name) or add_node(cluster, name, name, is_remote=True)
     node.score, node.probes = -INFINITY, Probes.NEVER
-    for resource in moment.resources:
+    for resource in cluster.resources:
         for part in resource.walk():
             if node.id in part.places:
                 part.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
@@ -110,10 +112,10 @@ def _connect(moment: ClusterModel, bundle: Resource, replica: Replica, inner: Re
     if inner.parent is not None:
         inner.parent.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     meta = {"internal_rsc": "true", "container": replica.container.id}
-    connection = _implied(moment, bundle, name, "pacemaker", "remote", meta)
-    for place in connection.places.values():
-        if place.node.is_remote:
-            place.score = -INFINITY
+    connection = _implied(cluster, bundle, name, "pacemaker", "remote", meta)
+    for node_score in connection.places.values():
+        if node_score.node.is_remote:
+            node_score.score = -INFINITY
     replica.connection, node.connection = connection, connection
     connection.launcher, connection.nesting_allowed = replica.container, True
     node.attributes["#kind"] = "container"

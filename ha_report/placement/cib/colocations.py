@@ -1,4 +1,4 @@
-"""Reads which resources run together or apart, and derives it for groups, containers and bundles.
+"""Reads colocation constraints, and adds the implicit ones of groups, containers and bundles.
 
 Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, pcmk_sched_group.c and pcmk_sched_primitive.c.
 """
@@ -7,7 +7,7 @@ from bisect import bisect_left
 from itertools import pairwise
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.constraints import constrained, implied_set, members, resource_sets, resources_in
+from ha_report.placement.cib.constraints import constraint_resource, implied_set, members, resource_sets, resources_in
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
 from ha_report.placement.cluster_model import ClusterModel
@@ -32,13 +32,13 @@ def _importance(resource: Resource) -> tuple[int, int, int, str]:
 
 
 def add_colocation(colocation: Colocation) -> None:
-    """Let both resources know of a colocation."""
+    """Add a colocation to the sorted lists of both its resources."""
     this_with, with_this = colocation.dependent.this_with, colocation.primary.with_this
     this_with.insert(bisect_left(this_with, order_by_primary(colocation), key=order_by_primary), colocation)
     with_this.insert(bisect_left(with_this, order_by_dependent(colocation), key=order_by_dependent), colocation)
 
 
-def _join(
+def _colocate(
     element: Element,
     score: int,
     dependent: Resource | None,
@@ -69,31 +69,33 @@ def _join(
     )
 
 
-def read_colocation(moment: ClusterModel, element: Element) -> None:
+def read_colocation(cluster: ClusterModel, element: Element) -> None:
     """Read a colocation constraint, with two resources or with sets of them."""
     score = score_of(element.attrib.get("score"))
-    sets = resource_sets(moment, element) or _sets_of_tags(moment, element)
+    sets = resource_sets(cluster, element) or _sets_of_tags(cluster, element)
     for last, resource_set in zip([None, *sets], sets, strict=False):
-        _join_members(moment, element, resource_set, score)
+        _colocate_members(cluster, element, resource_set, score)
         if last is not None:
-            _join_sets(moment, element, last, resource_set, score)
+            _colocate_sets(cluster, element, last, resource_set, score)
     if not sets:
-        dependent = constrained(moment, element.attrib.get("rsc"))
-        primary = constrained(moment, element.attrib.get("with-rsc"))
-        _join(element, score, dependent, primary, (element.attrib.get("rsc-role"), element.attrib.get("with-rsc-role")))
+        dependent = constraint_resource(cluster, element.attrib.get("rsc"))
+        primary = constraint_resource(cluster, element.attrib.get("with-rsc"))
+        _colocate(
+            element, score, dependent, primary, (element.attrib.get("rsc-role"), element.attrib.get("with-rsc-role"))
+        )
 
 
-def _sets_of_tags(moment: ClusterModel, element: Element) -> list[Element]:
-    """Return sets for a constraint in which a tag stands for several resources; none for another one."""
+def _sets_of_tags(cluster: ClusterModel, element: Element) -> list[Element]:
+    """Expand a constraint that names one tag or template into resource sets; return [] for any other constraint."""
     names = [element.attrib.get("rsc"), element.attrib.get("with-rsc")]
-    if None in names or sum(constrained(moment, name) is None for name in names) != 1:
+    if None in names or sum(constraint_resource(cluster, name) is None for name in names) != 1:
         return []  # two tags are not supported by Pacemaker
     sets: list[Element] = []
     for name, role in zip(names, ("rsc-role", "with-rsc-role"), strict=True):
         attributes = {"role": element.attrib[role]} if role in element.attrib else {}
-        if constrained(moment, name) is None:
+        if constraint_resource(cluster, name) is None:
             attributes["sequential"] = "false"
-        sets.append(implied_set(attributes, members(moment, name), element.line))
+        sets.append(implied_set(attributes, members(cluster, name), element.line))
     return sets
 
 
@@ -101,35 +103,35 @@ def _is_sequential(resource_set: Element) -> bool:
     return boolean(resource_set.attrib.get("sequential")) is not False
 
 
-def _join_members(moment: ClusterModel, element: Element, resource_set: Element, score: int) -> None:
-    """Join each member of a set with the one before it."""
+def _colocate_members(cluster: ClusterModel, element: Element, resource_set: Element, score: int) -> None:
+    """Colocate each member of a sequential set with its neighbour; with a negative score, with all earlier members."""
     score = score_of(resource_set.attrib["score"]) if "score" in resource_set.attrib else score
     role = resource_set.attrib.get("role")
     if not _is_sequential(resource_set) or score == 0:
         return
-    resources = resources_in(moment, resource_set)
+    resources = resources_in(cluster, resource_set)
     if score > 0:
         is_group = (resource_set.attrib.get("ordering") or "group").lower() == "group"
         for first, second in pairwise(resources):
             pair = (second, first) if is_group else (first, second)
-            _join(element, score, *pair, (role, role))
+            _colocate(element, score, *pair, (role, role))
         return
     for number, resource in enumerate(resources):
         for other in resources[:number]:
-            _join(element, score, resource, other, (role, role))
+            _colocate(element, score, resource, other, (role, role))
 
 
-def _join_sets(moment: ClusterModel, element: Element, first: Element, second: Element, score: int) -> None:
-    """Join a set with the next one: a sequential set by its first or last member, another one by each."""
+def _colocate_sets(cluster: ClusterModel, element: Element, first: Element, second: Element, score: int) -> None:
+    """Colocate two sets: a sequential set through its first or last member, any other set through every member."""
     roles = first.attrib.get("role"), second.attrib.get("role")
-    dependents, primaries = resources_in(moment, first), resources_in(moment, second)
+    dependents, primaries = resources_in(cluster, first), resources_in(cluster, second)
     if _is_sequential(first):
         dependents = dependents[:1]
     if _is_sequential(second):
         primaries = primaries[-1:]
     for dependent in dependents:
         for primary in primaries:
-            _join(element, score, dependent, primary, roles)
+            _colocate(element, score, dependent, primary, roles)
 
 
 def implied(
@@ -142,35 +144,35 @@ def implied(
     )
 
 
-def add_implied_colocations(moment: ClusterModel, resource: Resource) -> None:
-    """Join the members of groups, what runs inside a container with it, and the parts of a bundle's replica."""
+def add_implied_colocations(cluster: ClusterModel, resource: Resource) -> None:
+    """Add the implicit colocations of group members, of resources with their container, and within bundle replicas."""
     if resource.kind == ResourceKind.PRIMITIVE:
-        _join_with_launcher(resource)
+        _colocate_with_launcher(resource)
         return
     if resource.kind == ResourceKind.BUNDLE:
-        _join_replicas(moment, resource)
+        _colocate_replicas(cluster, resource)
         return
     previous: Resource | None = None
     for inner in resource.children:
-        add_implied_colocations(moment, inner)
+        add_implied_colocations(cluster, inner)
         if previous is not None and resource.kind == ResourceKind.GROUP and resource.colocated:
             add_colocation(implied("#group-members", inner, previous, influence=inner.critical))
         previous = inner
 
 
-def _join_replicas(moment: ClusterModel, bundle: Resource) -> None:
+def _colocate_replicas(cluster: ClusterModel, bundle: Resource) -> None:
     for replica in bundle.replicas:
-        add_implied_colocations(moment, replica.container)
+        add_implied_colocations(cluster, replica.container)
         if replica.address is not None:
-            add_implied_colocations(moment, replica.address)
+            add_implied_colocations(cluster, replica.address)
             add_colocation(implied("#ip-with-container", replica.address, replica.container))
         if replica.connection is not None:
-            add_implied_colocations(moment, replica.connection)
+            add_implied_colocations(cluster, replica.connection)
     if bundle.child is not None:
-        add_implied_colocations(moment, bundle.child)
+        add_implied_colocations(cluster, bundle.child)
 
 
-def _join_with_launcher(resource: Resource) -> None:
+def _colocate_with_launcher(resource: Resource) -> None:
     launcher = resource.launcher
     if not resource.managed:
         return
@@ -184,9 +186,9 @@ def _join_with_launcher(resource: Resource) -> None:
         else:
             guest = next((inner for inner in launcher.launched if inner.is_connection), None)
         if guest is not None:
-            for place in resource.places.values():
-                if place.node.connection is not guest:
-                    place.score = -INFINITY
+            for node_score in resource.places.values():
+                if node_score.node.connection is not guest:
+                    node_score.score = -INFINITY
         else:
             score = 10_000 if resource.nesting_allowed else INFINITY
             add_colocation(implied("#resource-with-container", resource, launcher, score))
@@ -195,6 +197,6 @@ def _join_with_launcher(resource: Resource) -> None:
 
 
 def _avoid_remote_nodes(resource: Resource) -> None:
-    for place in resource.places.values():
-        if place.node.connection is not None:
-            place.score = -INFINITY
+    for node_score in resource.places.values():
+        if node_score.node.connection is not None:
+            node_score.score = -INFINITY

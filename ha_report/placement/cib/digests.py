@@ -12,7 +12,7 @@ from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on
-from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import milliseconds
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
@@ -22,49 +22,49 @@ _MASKED = when_used(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took 
 _DEFAULT_TIMEOUT_MS = 20_000
 
 
-def has_changed_since(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
+def has_changed_since(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
     """Return whether an operation would get other parameters now than it had."""
-    parameters = _parameters(moment, resource, node, entry)
+    parameters = _parameters(cluster, resource, node, entry)
     if any(_MASKED.fullmatch(value) for value in parameters.values()):
-        return _has_changed_openly(parameters, entry)
-    restart, every = entry.attrib.get("op-restart-digest"), entry.attrib.get("op-digest")
-    if restart is not None:
+        return _public_parameters_changed(parameters, entry)
+    restart_digest, full_digest = entry.attrib.get("op-restart-digest"), entry.attrib.get("op-digest")
+    if restart_digest is not None:
         forcing = entry.attrib.get("op-force-restart")
         names = parameters if forcing is None else forcing.split(" ")
-        if _sum({name: value for name, value in parameters.items() if name in names}) != restart:
+        if _digest({name: value for name, value in parameters.items() if name in names}) != restart_digest:
             return True
-    return every is not None and _sum(parameters) != every
+    return full_digest is not None and _digest(parameters) != full_digest
 
 
-def _has_changed_openly(parameters: Mapping[str, str], entry: Element) -> bool:
-    """Return whether parameters changed that are no secrets, as the collector masked the secrets."""
+def _public_parameters_changed(parameters: Mapping[str, str], entry: Element) -> bool:
+    """Return whether the non-secret parameters changed; used when the collector has masked the secret ones."""
     secrets, known = entry.attrib.get("op-secure-params", "").split(" "), entry.attrib.get("op-secure-digest")
     rest = {name: value for name, value in parameters.items() if name not in secrets}
     if known is None or any(_MASKED.fullmatch(value) for value in rest.values()):
         return False
     without_timeout = {name: value for name, value in rest.items() if name != "CRM_meta_timeout"}  # before 2.1.5
-    return known not in (_sum(rest), _sum(without_timeout))
+    return known not in (_digest(rest), _digest(without_timeout))
 
 
-def _parameters(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
+def _parameters(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
     task, interval_ms = entry.attrib["operation"], interval_of(entry)
-    circumstances = Circumstances(moment.now, node_attributes=node.attributes)
-    found = parameters_on(moment, resource, node)
+    rule_input = RuleInput(cluster.now, node_attributes=node.attributes)
+    found = parameters_on(cluster, resource, node)
     operation = configured_operation(resource, task, interval_ms)
     of_operation: dict[str, str] = {}
-    add_settings(of_operation, operation, "instance_attributes", moment.document, circumstances)
+    add_settings(of_operation, operation, "instance_attributes", cluster.document, rule_input)
     found = {name: value for name, value in (found | of_operation).items() if name not in _LEFT_OUT}
     found = {name: value for name, value in found.items() if not name.startswith("CRM_meta_")}
     if interval_ms:
-        found["CRM_meta_timeout"] = str(_timeout_ms(moment, operation, circumstances))
+        found["CRM_meta_timeout"] = str(_timeout_ms(cluster, operation, rule_input))
     return found
 
 
-def _timeout_ms(moment: ClusterModel, operation: Element | None, circumstances: Circumstances) -> int:
+def _timeout_ms(cluster: ClusterModel, operation: Element | None, rule_input: RuleInput) -> int:
     meta = dict(operation.attrib) if operation is not None else {}
-    add_settings(meta, operation, "meta_attributes", moment.document, circumstances)
-    defaults = moment.document.section("configuration", "op_defaults")
-    add_settings(meta, defaults, "meta_attributes", moment.document, circumstances)
+    add_settings(meta, operation, "meta_attributes", cluster.document, rule_input)
+    defaults = cluster.document.section("configuration", "op_defaults")
+    add_settings(meta, defaults, "meta_attributes", cluster.document, rule_input)
     return milliseconds(meta.get("timeout")) if "timeout" in meta else _DEFAULT_TIMEOUT_MS
 
 
@@ -74,6 +74,6 @@ _ESCAPES = str.maketrans(
 )
 
 
-def _sum(parameters: Mapping[str, str]) -> str:
+def _digest(parameters: Mapping[str, str]) -> str:
     pairs = "".join(f' {name}="{parameters[name].translate(_ESCAPES)}"' for name in sorted(parameters))
     return hashlib.md5(f" <parameters{pairs}/>\n".encode(), usedforsecurity=False).hexdigest()

@@ -10,13 +10,13 @@ from copy import copy
 from dataclasses import dataclass, field
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.rules import Circumstances, is_met
+from ha_report.placement.cib.rules import RuleInput, is_met
 from ha_report.placement.cib.values import CibValue, score_of
 
 
 @dataclass(slots=True)
-class Implied:
-    """An element that a CIB does not write, but the cluster derives, such as the connection to a guest node."""
+class ImplicitElement:
+    """An element that is not in the CIB but is derived from it, such as the connection to a guest node."""
 
     tag: str
     attrib: dict[str, str]
@@ -24,7 +24,7 @@ class Implied:
     children: list[Element] = field(default_factory=list)
 
 
-_NAMED = frozenset(
+_TAGS_REQUIRING_ID = frozenset(
     ("primitive", "group", "clone", "master", "master_slave", "bundle", "template", "resource_ref", "tag", "obj_ref")
 )
 
@@ -50,7 +50,7 @@ class IndexedCib:
         return document
 
     def resolved(self, element: Element) -> Element | None:
-        """Return the element that `element` refers to; itself where it refers to none."""
+        """Return the target of an element's id-ref, or the element itself if it has none."""
         reference = element.attrib.get("id-ref")
         return element if reference is None else self._by_id.get((element.tag, reference))
 
@@ -65,7 +65,7 @@ class IndexedCib:
 def children(element: Element | None, *tags: str) -> Iterator[Element]:
     """Yield the children with one of the tags; what needs an id and has none is left out."""
     found = (inner for inner in (element.children if element is not None else ()) if inner.tag in tags)
-    return (inner for inner in found if inner.tag not in _NAMED or inner.attrib.get("id"))
+    return (inner for inner in found if inner.tag not in _TAGS_REQUIRING_ID or inner.attrib.get("id"))
 
 
 def child(element: Element | None, *tags: str) -> Element | None:
@@ -73,38 +73,41 @@ def child(element: Element | None, *tags: str) -> Element | None:
     return next(children(element, *tags), None)
 
 
-def implied_settings(tag: str, values: dict[str, str], line: int) -> Implied:
+def implied_settings(tag: str, values: dict[str, str], line: int) -> ImplicitElement:
     """Return a set of attributes that the cluster derives."""
-    return Implied(
-        tag, {}, line, [Implied("nvpair", {"name": name, "value": value}, line) for name, value in values.items()]
+    return ImplicitElement(
+        tag,
+        {},
+        line,
+        [ImplicitElement("nvpair", {"name": name, "value": value}, line) for name, value in values.items()],
     )
 
 
 def add_settings(
     values: dict[str, str],
-    holder: Element | None,
+    parent: Element | None,
     tag: str,
     document: IndexedCib,
-    circumstances: Circumstances,
+    rule_input: RuleInput,
     first: str | None = None,
 ) -> None:
-    """Add what the sets `tag` of an element set and `values` lacks.
+    """Add the nvpairs from the `tag` children of `parent` to `values`, without overwriting existing names.
 
-    Of several sets, the one with the id `first` counts, then that with the highest score, then the last one.
+    The set with the id `first` takes precedence, then the one with the highest score, then the last one.
     """
-    sets = [found for entry in children(holder, tag) if (found := document.resolved(entry)) is not None]
+    sets = [found for entry in children(parent, tag) if (found := document.resolved(entry)) is not None]
     sets.reverse()
     sets.sort(
         key=lambda block: (block.attrib.get("id") != first or first is None, -score_of(block.attrib.get("score")))
     )
     for block in sets:
         rule = child(block, "rule")
-        if rule is None or is_met(document.resolved(rule), circumstances):
+        if rule is None or is_met(document.resolved(rule), rule_input):
             _add_pairs(values, child(block, "attributes") or block, document)
 
 
-def _add_pairs(values: dict[str, str], holder: Element, document: IndexedCib) -> None:
-    for entry in children(holder, "nvpair"):
+def _add_pairs(values: dict[str, str], parent: Element, document: IndexedCib) -> None:
+    for entry in children(parent, "nvpair"):
         pair = document.resolved(entry)
         name, value = (pair.attrib.get("name"), pair.attrib.get("value")) if pair is not None else (None, None)
         if pair is None or name is None or value is None:

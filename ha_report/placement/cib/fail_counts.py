@@ -9,7 +9,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import base_name
 from ha_report.placement.cib.operations import histories_of, interval_of
-from ha_report.placement.cib.values import added, line_of, milliseconds, score_of, whole_number
+from ha_report.placement.cib.values import line_of, milliseconds, score_of, score_sum, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
@@ -26,18 +26,18 @@ class EffectiveFailCount(NamedTuple):
 
 
 def fail_count(
-    moment: ClusterModel, resource: Resource, node: Node, *, effective: bool = True, launched: bool = False
+    cluster: ClusterModel, resource: Resource, node: Node, *, effective: bool = True, launched: bool = False
 ) -> EffectiveFailCount:
     """Return the fail count of a resource on a node; with `launched` also of what runs inside it."""
     count, last, line = _recorded(resource, node)
-    if count > 0 and resource.failure_timeout_ms and blocks_on_failure(moment, resource, node):
+    if count > 0 and resource.failure_timeout_ms and blocks_on_failure(cluster, resource, node):
         resource.failure_timeout_ms = 0
     timeout_s = resource.failure_timeout_ms // 1000
-    if effective and count > 0 and last and timeout_s and moment.now.timestamp() > last + timeout_s:
+    if effective and count > 0 and last and timeout_s and cluster.now.timestamp() > last + timeout_s:
         count = 0
     if launched and not resource.is_bundled:
         for inner in resource.launched:
-            found = fail_count(moment, inner, node, effective=effective, launched=True)
+            found = fail_count(cluster, inner, node, effective=effective, launched=True)
             count, last, line = count + found.failures, max(last, found.last_failure), line or found.line
     return EffectiveFailCount(count, last, line if count else None)
 
@@ -52,17 +52,23 @@ def _recorded(resource: Resource, node: Node) -> EffectiveFailCount:
         if found is None or (found[2] if resource.unique else base_name(found[2])) != name:
             continue
         if found[1] == "fail-count":
-            count, line = added(count, score_of(value)), line_of(value) or line
+            count, line = score_sum(count, score_of(value)), line_of(value) or line
         else:
             last = max(last, whole_number(value) or 0)
     return EffectiveFailCount(count, last, line)
 
 
-def blocks_on_failure(moment: ClusterModel, resource: Resource, node: Node) -> bool:
+def blocks_on_failure(cluster: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return whether an operation failed on the node for which the configuration has on-fail=block."""
-    blocking = (each for each in resource.operations if (each.attrib.get("on-fail") or "").lower() == "block")
+    blocking = (
+        operation for operation in resource.operations if (operation.attrib.get("on-fail") or "").lower() == "block"
+    )
     name = base_name(resource.id)
-    return any(_has_failed(entry, each, name) for each in blocking for entry in histories_of(moment, node.name, name))
+    return any(
+        _has_failed(entry, operation, name)
+        for operation in blocking
+        for entry in histories_of(cluster, node.name, name)
+    )
 
 
 def _has_failed(entry: Element, configured: Element, name: str) -> bool:

@@ -1,4 +1,4 @@
-"""Reads where resources run and what of them failed from the history of operations that each node keeps.
+"""Reads the CIB's status section: where resources are active and which have failed, from the operation history.
 
 Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, process_rsc_state).
 """
@@ -8,7 +8,7 @@ from functools import cmp_to_key
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import base_name
 from ha_report.placement.cib.activity import add_active
-from ha_report.placement.cib.elements import Implied, child, children
+from ha_report.placement.cib.elements import ImplicitElement, child, children
 from ha_report.placement.cib.nodes import (
     add_node,
     add_transient_attributes,
@@ -19,7 +19,7 @@ from ha_report.placement.cib.nodes import (
     set_remote_online,
     shutdown_requested,
 )
-from ha_report.placement.cib.operations import OnFail, is_newer
+from ha_report.placement.cib.operations import OnFail, compare_age
 from ha_report.placement.cib.options import duration_ms, is_on
 from ha_report.placement.cib.resources import add_instance, read_resource, target_role
 from ha_report.placement.cib.results import apply_result
@@ -28,28 +28,28 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Ban, Node, Resource, ResourceKind, Role
 
 
-def read_status(moment: ClusterModel) -> None:
+def read_status(cluster: ClusterModel) -> None:
     """Read tickets, the states of nodes, and the history of each node."""
-    status = moment.document.section("status")
+    status = cluster.document.section("status")
     for ticket in children(child(status, "tickets"), "ticket_state"):
-        moment.tickets[ticket.attrib.get("id", "")] = {**ticket.attrib, "line": str(ticket.line)}
+        cluster.tickets[ticket.attrib.get("id", "")] = {**ticket.attrib, "line": str(ticket.line)}
     states = list(children(status, "node_state"))
-    moment.histories = {
+    cluster.histories = {
         (state.attrib.get("uname", ""), entry.attrib.get("id", "")): entry
         for state in states
         for entry in _histories(state)
     }
     for state in states:
-        read_node_state(moment, state)
-    while sum(_read_node_history(moment, state) for state in states):  # the next may depend on what these say
+        read_node_state(cluster, state)
+    while sum(_read_node_history(cluster, state) for state in states):  # remote nodes depend on their connections
         pass
     for state in states:
-        _read_node_history(moment, state, everything=is_on(moment.options, "fencing-enabled"))
-    _set_remote_nodes_online(moment)
+        _read_node_history(cluster, state, everything=is_on(cluster.options, "fencing-enabled"))
+    _set_remote_nodes_online(cluster)
 
 
-def _set_remote_nodes_online(moment: ClusterModel) -> None:
-    for node in moment.nodes:
+def _set_remote_nodes_online(cluster: ClusterModel) -> None:
+    for node in cluster.nodes:
         if node.is_remote:
             if node.shutdown and node.connection is not None:
                 node.connection.next_role = Role.STOPPED
@@ -61,79 +61,79 @@ def _histories(state: Element) -> list[Element]:
     return list(children(child(child(state, "lrm"), "lrm_resources"), "lrm_resource"))
 
 
-def _read_node_history(moment: ClusterModel, state: Element, *, everything: bool = False) -> bool:
-    """Read a node's history once it counts; return whether it was read now."""
-    node = node_of_state(moment, state)
-    if node is None or node.history_read or not (everything or _counts(moment, node)):
+def _read_node_history(cluster: ClusterModel, state: Element, *, everything: bool = False) -> bool:
+    """Read a node's history if it is usable and still unread; return whether it was read."""
+    node = node_of_state(cluster, state)
+    if node is None or node.history_read or not (everything or _is_history_usable(cluster, node)):
         return False
     if node.is_remote:
         set_remote_online(node)
-        _read_remote_attributes(moment, node, state)
+        _read_remote_attributes(cluster, node, state)
     node.history_read = True
     for entry in _histories(state):
-        _read_resource_history(moment, node, entry)
-    _join_removed_with_launchers(moment, state)
+        _read_resource_history(cluster, node, entry)
+    _link_removed_to_launchers(cluster, state)
     return True
 
 
-def _counts(moment: ClusterModel, node: Node) -> bool:
+def _is_history_usable(cluster: ClusterModel, node: Node) -> bool:
     connection = node.connection
-    locks = is_on(moment.options, "shutdown-lock")
+    locks = is_on(cluster.options, "shutdown-lock")
     if connection is not None and node.launcher is not None:
         return connection.role == Role.STARTED and node.launcher.role == Role.STARTED
     if node.is_remote:
         return connection is not None and (locks or connection.role == Role.STARTED)
-    return locks or is_on(moment.options, "fencing-enabled") or node.online
+    return locks or is_on(cluster.options, "fencing-enabled") or node.online
 
 
-def _read_remote_attributes(moment: ClusterModel, node: Node, state: Element) -> None:
+def _read_remote_attributes(cluster: ClusterModel, node: Node, state: Element) -> None:
     if not node.needs_reset:
         node.unclean, node.seen = False, True
-    add_transient_attributes(moment, node, state)
+    add_transient_attributes(cluster, node, state)
     node.state_line = state.line
     node.shutdown = node.shutdown or shutdown_requested(node)
     if node.connection is not None and not node.connection.managed:
         node.maintenance = True
 
 
-def _read_resource_history(moment: ClusterModel, node: Node, entry: Element) -> None:
+def _read_resource_history(cluster: ClusterModel, node: Node, entry: Element) -> None:
     name = entry.attrib.get("id")
     operations = list(children(entry, "lrm_rsc_op"))
-    locks = is_on(moment.options, "shutdown-lock")
+    locks = is_on(cluster.options, "shutdown-lock")
     if name is None or (not operations and not locks):
         return
-    resource = _find(moment, node, name)
+    resource = _find(cluster, node, name)
     if resource is None:
         if not operations:
             return
-        resource = _removed(moment, entry, name)
+        resource = _removed(cluster, entry, name)
     if locks:
-        _read_lock(moment, resource, node, entry)
+        _read_lock(cluster, resource, node, entry)
     before, resource.role = resource.role, Role.UNKNOWN
     on_fail, last_failure = OnFail.IGNORE, None
     operations.reverse()
-    for operation in sorted(operations, key=cmp_to_key(is_newer)):
-        on_fail, last_failure = apply_result(moment, resource, node, operation, on_fail, last_failure)
-    _set_state(moment, resource, node, on_fail, last_failure)
+    for operation in sorted(operations, key=cmp_to_key(compare_age)):
+        on_fail, last_failure = apply_result(cluster, resource, node, operation, on_fail, last_failure)
+    _set_state(cluster, resource, node, on_fail, last_failure)
     wanted = target_role(resource)
     if wanted != Role.UNKNOWN and (resource.next_role == Role.UNKNOWN or wanted < resource.next_role):
         resource.next_role = wanted
     resource.role = max(resource.role, before)
 
 
-def _read_lock(moment: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
+def _read_lock(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
     """Read whether a resource waits for the node that was shut down with it (shutdown-lock)."""
     since = whole_number(entry.attrib.get("shutdown-lock"))
-    limit_s = duration_ms(moment.options, "shutdown-lock-limit") // 1000
-    if since and not (limit_s and moment.now.timestamp() > since + limit_s):
+    limit_s = duration_ms(cluster.options, "shutdown-lock-limit") // 1000
+    if since and not (limit_s and cluster.now.timestamp() > since + limit_s):
         resource.lock_node = node
 
 
-def _find(moment: ClusterModel, node: Node, name: str) -> Resource | None:
-    """Return the resource to which a history belongs; of interchangeable instances, the one on the node."""
-    resource = moment.resource(name)
+def _find(cluster: ClusterModel, node: Node, name: str) -> Resource | None:
+    """Return the resource that a history entry belongs to; for an anonymous clone, the instance on `node`."""
+    resource = cluster.resource(name)
     if resource is None:
-        first = moment.resource(f"{base_name(name)}:0")
+        first = cluster.resource(f"{base_name(name)}:0")
         resource = first if first is not None and not first.unique else None
     if resource is None or resource.kind != ResourceKind.PRIMITIVE:
         return None
@@ -141,19 +141,21 @@ def _find(moment: ClusterModel, node: Node, name: str) -> Resource | None:
     if clone.kind == ResourceKind.CLONE and not clone.unique:
         if clone.parent is not None:  # in a bundle
             return next((replica.child for replica in clone.parent.replicas if replica.node is node), None)
-        resource = _instance(moment, node, clone, base_name(name))
+        resource = _instance(cluster, node, clone, base_name(name))
     if resource is not None and name not in (resource.id, resource.history_id):
         resource.history_id = name
-        moment.by_history_id.setdefault(name, resource)
+        cluster.by_history_id.setdefault(name, resource)
     return resource
 
 
-def _named(holder: Resource, name: str) -> Resource | None:
-    """Return the primitive with an id, whatever its number, in an instance of a clone."""
-    return next((inner for inner in holder.walk() if inner.element.attrib.get("id") == name or inner.id == name), None)
+def _named(instance: Resource, name: str) -> Resource | None:
+    """Return the primitive `name` within a clone instance, ignoring the instance number."""
+    return next(
+        (inner for inner in instance.walk() if inner.element.attrib.get("id") == name or inner.id == name), None
+    )
 
 
-def _instance(moment: ClusterModel, node: Node, clone: Resource, name: str) -> Resource | None:
+def _instance(cluster: ClusterModel, node: Node, clone: Resource, name: str) -> Resource | None:
     """Return the instance that is on the node, else a free one, else a new one."""
     found: Resource | None = None
     free: Resource | None = None
@@ -171,59 +173,59 @@ def _instance(moment: ClusterModel, node: Node, clone: Resource, name: str) -> R
             free = _named(instance, name)
     found = found or (None if is_taken else free)
     is_lost = (not node.online or node.unclean) and not node.is_guest
-    if found is not None and not found.needs_fencing and is_lost and clone.instance_max != len(moment.nodes):
+    if found is not None and not found.needs_fencing and is_lost and clone.instance_max != len(cluster.nodes):
         found = None  # it is not recovered there, and the instance is free for another node
     if found is None:
-        added = add_instance(moment, clone)
+        added = add_instance(cluster, clone)
         found = _named(added, name) if added is not None else None
     return found
 
 
-def _removed(moment: ClusterModel, entry: Element, name: str) -> Resource:
+def _removed(cluster: ClusterModel, entry: Element, name: str) -> Resource:
     """Return a resource that runs, or ran, and is no longer configured."""
-    element = Implied("primitive", {**entry.attrib, "id": name}, entry.line)
-    resource = read_resource(moment, element)
+    element = ImplicitElement("primitive", {**entry.attrib, "id": name}, entry.line)
+    resource = read_resource(cluster, element)
     if resource.is_connection:
-        node = moment.node(name) or add_node(moment, name, name, is_remote=True)
-        connect(moment, resource)
+        node = cluster.node(name) or add_node(cluster, name, name, is_remote=True)
+        connect(cluster, resource)
         node.shutdown = True
     resource.removed_launched = "container" in entry.attrib
     resource.removed = True
-    moment.resources.append(resource)
-    if is_on(moment.options, "stop-removed-resources"):
-        moment.set_place_of_all(resource, -INFINITY)
+    cluster.resources.append(resource)
+    if is_on(cluster.options, "stop-removed-resources"):
+        cluster.set_place_of_all(resource, -INFINITY)
     else:
         resource.managed = False
     return resource
 
 
-def _join_removed_with_launchers(moment: ClusterModel, state: Element) -> None:
+def _link_removed_to_launchers(cluster: ClusterModel, state: Element) -> None:
     for entry in _histories(state):
-        launcher = moment.resource(entry.attrib.get("container"))
-        resource = moment.resource(entry.attrib.get("id"))
+        launcher = cluster.resource(entry.attrib.get("container"))
+        resource = cluster.resource(entry.attrib.get("id"))
         if launcher is not None and resource is not None and resource.removed_launched and resource.launcher is None:
             resource.run_inside(launcher)
 
 
 def _set_state(
-    moment: ClusterModel, resource: Resource, node: Node, on_fail: OnFail, last_failure: Element | None
+    cluster: ClusterModel, resource: Resource, node: Node, on_fail: OnFail, last_failure: Element | None
 ) -> None:
     """Note that a resource is, or may be, on a node, and what follows from its failures there."""
     is_active = resource.role > Role.STOPPED
     if resource.role != Role.UNKNOWN:
-        holder: Resource | None = resource
-        while holder is not None:
-            holder.probed_on.add(node.id)
-            holder = None if holder.unique else holder.parent
+        ancestor: Resource | None = resource
+        while ancestor is not None:
+            ancestor.probed_on.add(node.id)
+            ancestor = None if ancestor.unique else ancestor.parent
     if is_active and not node.online and not node.maintenance and resource.managed:
-        _fence_for_active(moment, resource, node)
+        _fence_for_active(cluster, resource, node)
     effect = OnFail.IGNORE if node.unclean else on_fail
-    _apply_failure(moment, resource, node, effect, last_failure.line if last_failure else None)
-    remote = moment.node(resource.id) if resource.is_connection and resource.failed else None
+    _apply_failure(cluster, resource, node, effect, last_failure.line if last_failure else None)
+    remote = cluster.node(resource.id) if resource.is_connection and resource.failed else None
     if remote is not None and remote.unclean:
         remote.seen = True  # a new connection alone does not make it clean
     if is_active:
-        add_active(moment, resource, node)
+        add_active(cluster, resource, node)
         resource.failed = resource.failed or effect != OnFail.IGNORE
     elif resource.history_id is not None and ":" in resource.history_id:
         resource.history_id = None
@@ -232,18 +234,18 @@ def _set_state(
         resource.role = Role.STARTED
 
 
-def _fence_for_active(moment: ClusterModel, resource: Resource, node: Node) -> None:
+def _fence_for_active(cluster: ClusterModel, resource: Resource, node: Node) -> None:
     """Fence a node that is lost while a resource is thought to run there."""
     if node.is_guest:
         resource.failed = True
         fence(node, "active-there")
-    elif is_on(moment.options, "fencing-enabled"):
+    elif is_on(cluster.options, "fencing-enabled"):
         if node.is_remote and node.connection is not None and not node.connection.failed:
             node.seen = False
         fence(node, "active-there")
 
 
-def _apply_failure(moment: ClusterModel, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
+def _apply_failure(cluster: ClusterModel, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
     is_active = resource.role > Role.STOPPED
     if effect == OnFail.FENCE_NODE:
         fence(node, "failed-there")
@@ -263,12 +265,12 @@ def _apply_failure(moment: ClusterModel, resource: Resource, node: Node, effect:
         resource.failed = True
     elif effect == OnFail.RESET_REMOTE:
         resource.failed = True
-        _reset_remote(moment, resource)
+        _reset_remote(cluster, resource)
 
 
-def _reset_remote(moment: ClusterModel, resource: Resource) -> None:
-    node = moment.node(resource.id)
-    if node is not None and not node.is_guest and not node.is_fenced and is_on(moment.options, "fencing-enabled"):
+def _reset_remote(cluster: ClusterModel, resource: Resource) -> None:
+    node = cluster.node(resource.id)
+    if node is not None and not node.is_guest and not node.is_fenced and is_on(cluster.options, "fencing-enabled"):
         fence(node, "connection-lost")
     if resource.reconnect_ms:
         resource.next_role = Role.STOPPED

@@ -8,79 +8,83 @@ from bisect import insort
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option
-from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import INFINITY, boolean, is_true, natural_order, score_of, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind, Role
 
 
-def add_node(moment: ClusterModel, name: str, identifier: str, *, is_remote: bool, score: int = 0) -> Node:
+def add_node(cluster: ClusterModel, name: str, identifier: str, *, is_remote: bool, score: int = 0) -> Node:
     """Add a node to those of the cluster, which are in the order of their names."""
     node = Node(identifier, name, is_remote, score=score)
     node.attributes["#kind"] = "remote" if is_remote else "cluster"
-    insort(moment.nodes, node, key=lambda known: natural_order(known.name))
+    insort(cluster.nodes, node, key=lambda known: natural_order(known.name))
     return node
 
 
-def read_nodes(moment: ClusterModel) -> None:
+def read_nodes(cluster: ClusterModel) -> None:
     """Read the configured nodes: all count as unclean until their state is read, unless startup-fencing is off."""
-    for element in children(moment.document.section("configuration", "nodes"), "node"):
+    for element in children(cluster.document.section("configuration", "nodes"), "node"):
         identifier = element.attrib.get("id")
         if identifier is None:
             continue
         is_remote = (element.attrib.get("type") or "member").lower() == "remote"
         score = score_of(element.attrib.get("score"))
-        node = add_node(moment, element.attrib.get("uname") or identifier, identifier, is_remote=is_remote, score=score)
+        node = add_node(
+            cluster, element.attrib.get("uname") or identifier, identifier, is_remote=is_remote, score=score
+        )
         node.line = element.line
-        node.unclean = not is_remote and has_startup_fencing(moment.options)
-        add_attributes(moment, node, element)
+        node.unclean = not is_remote and has_startup_fencing(cluster.options)
+        add_attributes(cluster, node, element)
 
 
-def add_attributes(moment: ClusterModel, node: Node, holder: Element | None, *, overwrite: bool = False) -> None:
+def add_attributes(
+    cluster: ClusterModel, node: Node, attributes_parent: Element | None, *, overwrite: bool = False
+) -> None:
     """Add the attributes and the capacity that an element gives a node."""
-    name = option(moment.options, "cluster-name")
-    is_dc = node.id == moment.document.root.attrib.get("dc-uuid")
+    name = option(cluster.options, "cluster-name")
+    is_dc = node.id == cluster.document.root.attrib.get("dc-uuid")
     node.attributes |= {"#uname": node.name, "#id": node.id, "#is_dc": "true" if is_dc else "false"}
     if name:
         node.attributes["#cluster-name"] = name
     found: dict[str, str] = {} if overwrite else node.attributes
-    circumstances = Circumstances(moment.now)
-    add_settings(found, holder, "instance_attributes", moment.document, circumstances)
+    rule_input = RuleInput(cluster.now)
+    add_settings(found, attributes_parent, "instance_attributes", cluster.document, rule_input)
     node.attributes |= found
     capacity: dict[str, str] = {}
-    add_settings(capacity, holder, "utilization", moment.document, circumstances)
+    add_settings(capacity, attributes_parent, "utilization", cluster.document, rule_input)
     node.capacity = {key: whole_number(value) or 0 for key, value in capacity.items()} | node.capacity
     site = node.attributes.get("site-name") or name
     if "#site-name" not in node.attributes and site:
         node.attributes["#site-name"] = site
 
 
-def read_node_state(moment: ClusterModel, element: Element) -> None:
+def read_node_state(cluster: ClusterModel, element: Element) -> None:
     """Read the state of a cluster node; that of a remote node follows from the resource that connects to it."""
-    node = node_of_state(moment, element)
+    node = node_of_state(cluster, element)
     if node is None:
         return
     node.state_line = element.line
     if node.is_remote:
         node.is_fenced = bool(whole_number(element.attrib.get("node_fenced")))
         return
-    add_transient_attributes(moment, node, element)
+    add_transient_attributes(cluster, node, element)
     node.unclean, node.seen = False, True
-    _set_online(moment, node, element)
-    if not moment.quorate and node.online and moment.no_quorum_policy == "fence":
+    _set_online(cluster, node, element)
+    if not cluster.quorate and node.online and cluster.no_quorum_policy == "fence":
         fence(node, "no-quorum")
 
 
-def node_of_state(moment: ClusterModel, element: Element) -> Node | None:
+def node_of_state(cluster: ClusterModel, element: Element) -> Node | None:
     """Return the node that a node_state is about."""
     identifier, name = element.attrib.get("id"), element.attrib.get("uname")
-    return next((node for node in moment.nodes if node.id == identifier), None) or moment.node(name)
+    return next((node for node in cluster.nodes if node.id == identifier), None) or cluster.node(name)
 
 
-def add_transient_attributes(moment: ClusterModel, node: Node, element: Element) -> None:
+def add_transient_attributes(cluster: ClusterModel, node: Node, element: Element) -> None:
     """Add the attributes that last until the node restarts, and what they mean for it."""
-    holder = next(children(element, "transient_attributes"), None)
-    add_attributes(moment, node, holder, overwrite=True)
+    attributes_parent = next(children(element, "transient_attributes"), None)
+    add_attributes(cluster, node, attributes_parent, overwrite=True)
     node.standby = node.standby or is_true(node.attributes.get("standby"))
     node.maintenance = node.maintenance or is_true(node.attributes.get("maintenance"))
 
@@ -90,35 +94,35 @@ def shutdown_requested(node: Node) -> bool:
     return node.attributes.get("shutdown", "0") != "0"
 
 
-def _set_online(moment: ClusterModel, node: Node, element: Element) -> None:
+def _set_online(cluster: ClusterModel, node: Node, element: Element) -> None:
     node.shutdown = shutdown_requested(node)
     node.expected_up = not node.shutdown and (element.attrib.get("expected") or "").lower() == "member"
-    if is_on(moment.options, "fencing-enabled"):
-        node.online = _is_online_with_fencing(moment, node, element)
+    if is_on(cluster.options, "fencing-enabled"):
+        node.online = _is_online_with_fencing(cluster, node, element)
     else:
-        node.online = _is_online_without_fencing(moment, node, element)
+        node.online = _is_online_without_fencing(cluster, node, element)
     if not node.online or node.shutdown:
         node.score = -INFINITY
 
 
-def _member_since(moment: ClusterModel, element: Element) -> int:
+def _member_since(cluster: ClusterModel, element: Element) -> int:
     """Return since when a node is a member; 0 if it is none, -1 if it was never seen."""
     text = element.attrib.get("in_ccm")
     truth = boolean(text)
     if truth is not None:
-        return int(moment.now.timestamp()) if truth else 0
+        return int(cluster.now.timestamp()) if truth else 0
     number = whole_number(text)
     return -1 if number is None or number < 0 else number
 
 
 def _peer_since(element: Element) -> int:
-    """Return since when a node's controller takes part; 0 if it does not."""
+    """Return a positive number (a timestamp, or 1) if a node's controller is online, else 0."""
     text = (element.attrib.get("crmd") or "offline").lower()
     return {"offline": 0, "online": 1}.get(text, max(whole_number(text) or 0, 0))
 
 
-def _is_online_without_fencing(moment: ClusterModel, node: Node, element: Element) -> bool:
-    if _member_since(moment, element) <= 0:
+def _is_online_without_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
+    if _member_since(cluster, element) <= 0:
         return False
     if _peer_since(element) > 0:
         return (element.attrib.get("join") or "").lower() == "member"
@@ -127,8 +131,8 @@ def _is_online_without_fencing(moment: ClusterModel, node: Node, element: Elemen
     return False
 
 
-def _is_online_with_fencing(moment: ClusterModel, node: Node, element: Element) -> bool:
-    member, peer = _member_since(moment, element), _peer_since(element)
+def _is_online_with_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
+    member, peer = _member_since(cluster, element), _peer_since(element)
     join, expected = element.attrib.get("join"), element.attrib.get("expected") or "down"
     terminate = node.attributes.get("terminate")
     if node.shutdown:
@@ -144,7 +148,7 @@ def _is_online_with_fencing(moment: ClusterModel, node: Node, element: Element) 
             return False
         fence(node, "fencing-requested")
     elif expected == "down":
-        _set_pending(moment, node, member, peer)
+        _set_pending(cluster, node, member, peer)
     else:
         _check_expected_member(node, member, peer, join)
     return member > 0
@@ -161,10 +165,10 @@ def _check_expected_member(node: Node, member: int, peer: int, join: str | None)
         fence(node, "unknown-state")
 
 
-def _set_pending(moment: ClusterModel, node: Node, member: int, peer: int) -> None:
+def _set_pending(cluster: ClusterModel, node: Node, member: int, peer: int) -> None:
     """Mark a node that is joining; one that takes longer than node-pending-timeout is fenced."""
-    timeout_s = duration_ms(moment.options, "node-pending-timeout") // 1000
-    if timeout_s and member > 0 and peer <= 0 and moment.now.timestamp() >= member + timeout_s:
+    timeout_s = duration_ms(cluster.options, "node-pending-timeout") // 1000
+    if timeout_s and member > 0 and peer <= 0 and cluster.now.timestamp() >= member + timeout_s:
         fence(node, "process-gone")
     elif member > 0 or peer > 0:
         node.standby = node.pending = True
@@ -186,17 +190,17 @@ def fence(node: Node, reason: str) -> None:
     node.unclean_reason = node.unclean_reason or reason
 
 
-def can_fence(moment: ClusterModel, node: Node) -> bool:
+def can_fence(cluster: ClusterModel, node: Node) -> bool:
     """Return whether the cluster is able to fence a node now."""
     connection = node.connection
     if node.launcher is not None:
-        return all(host.online or can_fence(moment, host) for host in node.launcher.active_on)
-    if not is_on(moment.options, "fencing-enabled") or not moment.has_fencing:
+        return all(host.online or can_fence(cluster, host) for host in node.launcher.active_on)
+    if not is_on(cluster.options, "fencing-enabled") or not cluster.has_fencing:
         return False
-    if moment.quorate or moment.no_quorum_policy == "ignore":
+    if cluster.quorate or cluster.no_quorum_policy == "ignore":
         return True
-    if node.online and node.is_remote and not is_on(moment.options, "fence-remote-without-quorum"):
-        return connection is None or all(place.node.online for place in connection.places.values())
+    if node.online and node.is_remote and not is_on(cluster.options, "fence-remote-without-quorum"):
+        return connection is None or all(node_score.node.online for node_score in connection.places.values())
     return node.online
 
 
@@ -221,13 +225,13 @@ def set_remote_online(node: Node) -> None:
         node.online, node.needs_reset = False, True
 
 
-def connect(moment: ClusterModel, connection: Resource) -> None:
-    """Join the resource that connects to a remote node with this node."""
-    node = moment.node(connection.id)
+def connect(cluster: ClusterModel, connection: Resource) -> None:
+    """Link a remote connection resource to its remote node."""
+    node = cluster.node(connection.id)
     if not connection.is_connection or connection.kind != ResourceKind.PRIMITIVE or node is None:
         return
     node.connection = connection
     if connection.launcher is None:
-        node.unclean = has_startup_fencing(moment.options)
+        node.unclean = has_startup_fencing(cluster.options)
     else:
         node.attributes["#kind"] = "container"

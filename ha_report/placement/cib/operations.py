@@ -1,4 +1,4 @@
-"""What the configuration has done when an operation fails, and the order of the operations in a history.
+"""Determines the on-fail policy of an operation, and the order of the operations in a history.
 
 Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_op).
 """
@@ -9,7 +9,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import compared, milliseconds, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
@@ -19,7 +19,7 @@ _PROMOTED = ("promoted", "master")
 
 
 class OnFail(IntEnum):
-    """What follows from a failure; the highest of several counts."""
+    """The responses to a failure, from the mildest to the most severe; the most severe one wins."""
 
     IGNORE = 0
     DEMOTE = 1
@@ -45,10 +45,10 @@ _CONFIGURED = {
 }
 
 
-def is_newer(first: Element, second: Element, *, same_node: bool = True) -> int:
+def compare_age(first: Element, second: Element, *, same_node: bool = True) -> int:
     """Return 1 if the first operation is newer than the second, -1 if it is older, 0 if unknown.
 
-    The numbers of operations on different nodes cannot be compared.
+    Call ids from different nodes cannot be compared.
     """
     first_call, second_call = _call(first), _call(second)
     if (same_node and first.attrib.get("id") == second.attrib.get("id")) or first_call == second_call == -1:
@@ -59,12 +59,14 @@ def is_newer(first: Element, second: Element, *, same_node: bool = True) -> int:
 
 
 def _by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
-    """Compare when one of the operations is pending and has no number yet."""
+    """Compare two operations of which one is pending and has no call id yet."""
     magic = [_MAGIC.match(element.attrib.get("transition-magic") or "") for element in (first, second)]
     if magic[0] is None or magic[1] is None:
         return 0
     if magic[0][3] != magic[1][3] or magic[0][2] == magic[1][2]:
-        return -1 if second_call == -1 else 1 if first_call == -1 else 0
+        if second_call == -1:
+            return -1
+        return 1 if first_call == -1 else 0
     return compared(int(magic[0][2]), int(magic[1][2]))
 
 
@@ -83,12 +85,12 @@ def interval_of(entry: Element) -> int:
     return whole_number(entry.attrib.get("interval")) or 0
 
 
-def on_fail_of(moment: ClusterModel, resource: Resource, task: str, interval_ms: int) -> OnFail:
+def on_fail_of(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> OnFail:
     """Return what the cluster does when an operation of a resource fails."""
-    value = _configured_on_fail(moment, resource, task, interval_ms)
-    fencing = is_on(moment.options, "fencing-enabled")
+    value = _configured_on_fail(cluster, resource, task, interval_ms)
+    fencing = is_on(cluster.options, "fencing-enabled")
     is_start = task == "start" or (task == "monitor" and interval_ms == 0)
-    node = moment.node(resource.id) if resource.is_connection else None
+    node = cluster.node(resource.id) if resource.is_connection else None
     resets = node is not None and node.is_remote and not node.is_guest and not is_start
     if value == "fence":
         found: OnFail | None = OnFail.FENCE_NODE if fencing else OnFail.STOP
@@ -115,15 +117,15 @@ def configured_operation(resource: Resource, task: str, interval_ms: int) -> Ele
     return configured_operation(resource, "migrate", 0) if task in ("migrate_to", "migrate_from") else None
 
 
-def _configured_on_fail(moment: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
+def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
     element = configured_operation(resource, task, interval_ms)
-    circumstances = Circumstances(moment.now, agent=resource.agent, operation=task, interval_ms=interval_ms)
+    rule_input = RuleInput(cluster.now, agent=resource.agent, operation=task, interval_ms=interval_ms)
     meta: dict[str, str] = {}
-    add_settings(meta, element, "meta_attributes", moment.document, circumstances)
+    add_settings(meta, element, "meta_attributes", cluster.document, rule_input)
     if element is not None:
         meta |= element.attrib
-    defaults = moment.document.section("configuration", "op_defaults")
-    add_settings(meta, defaults, "meta_attributes", moment.document, circumstances)
+    defaults = cluster.document.section("configuration", "op_defaults")
+    add_settings(meta, defaults, "meta_attributes", cluster.document, rule_input)
     value = (meta.get("on-fail") or meta.get("on_fail") or "").lower() or None
     if task == "stop" and value in ("demote", "standby", "stop"):
         return None  # they need a stop that works
@@ -152,6 +154,6 @@ def _of_promoted_monitor(resource: Resource) -> str | None:
     return next((value for value in reversed(found) if value != "demote"), None)
 
 
-def histories_of(moment: ClusterModel, node: str, resource: str) -> list[Element]:
+def histories_of(cluster: ClusterModel, node: str, resource: str) -> list[Element]:
     """Return the operations that a node's history has of a resource."""
-    return list(children(moment.histories.get((node, resource)), "lrm_rsc_op"))
+    return list(children(cluster.histories.get((node, resource)), "lrm_rsc_op"))

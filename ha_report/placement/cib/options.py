@@ -1,4 +1,4 @@
-"""Cluster options with their defaults and their names of all versions.
+"""Reads cluster options, with their defaults and their names in older Pacemaker versions.
 
 Source: Pacemaker's lib/common/options.c (cluster_options).
 """
@@ -18,7 +18,7 @@ _POLICIES = ("stop", "freeze", "ignore", "demote", "fence", "suicide")
 
 
 def option(options: Mapping[str, str], name: str) -> str | None:
-    """Return the value of an option, also if it has its name of another version."""
+    """Return the value of an option, under its current or an older name."""
     names = _NAMES.get(name, (name,))
     found = next((options[alias] for alias in names if alias in options), None)
     return options.get(name.replace("-", "_")) if found is None else found  # as Heartbeat 2 writes it
@@ -49,7 +49,7 @@ def quorum_policy(options: Mapping[str, str], *, quorate: bool, panic: bool) -> 
 
 
 def health_scores(options: Mapping[str, str]) -> dict[str, int] | None:
-    """Return what red, yellow and green count for a node's health; None if the cluster does not ask for it."""
+    """Return the scores of red, yellow and green health attributes; None without a node-health-strategy."""
     strategy = (option(options, "node-health-strategy") or "none").lower()
     infinite = -1_000_000
     fixed = {

@@ -4,12 +4,12 @@ Source: Pacemaker's lib/pengine/complex.c (pe__unpack_resource), clone.c, group.
 """
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, add_settings, child, children
+from ha_report.placement.cib.elements import ImplicitElement, add_settings, child, children
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import INFINITY, CibValue, count_of, is_true, milliseconds, score_of, whole_number
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Node, NodeScore, Probes, Resource, ResourceKind, Role, holders
+from ha_report.placement.model import Node, NodeScore, Probes, Resource, ResourceKind, Role, with_ancestors
 
 KINDS = {
     "primitive": ResourceKind.PRIMITIVE,
@@ -43,68 +43,68 @@ def is_connection(element: Element) -> bool:
 
 
 def read_resource(
-    moment: ClusterModel, element: Element, parent: Resource | None = None, instance: str = ""
+    cluster: ClusterModel, element: Element, parent: Resource | None = None, instance: str = ""
 ) -> Resource:
-    """Read a primitive, group or clone and all in it; `instance` is the number of an instance of a clone."""
-    resource = read_settings(moment, element, parent, instance)
-    _add_inner(moment, resource, instance)
-    allow_by_default(moment, resource)
+    """Read a primitive, group or clone with its children; `instance` is the clone instance number."""
+    resource = read_settings(cluster, element, parent, instance)
+    _add_children(cluster, resource, instance)
+    allow_by_default(cluster, resource)
     return resource
 
 
-def read_settings(moment: ClusterModel, element: Element, parent: Resource | None, instance: str = "") -> Resource:
-    """Read what a resource itself sets, without what it holds."""
+def read_settings(cluster: ClusterModel, element: Element, parent: Resource | None, instance: str = "") -> Resource:
+    """Read a resource without its children."""
     name = element.attrib["id"] + (f":{instance}" if instance else "")
-    merged = _with_template(moment, element)
+    merged = _with_template(cluster, element)
     resource = Resource(name, merged, KINDS[element.tag], parent)
-    _set_meta(moment, resource)
-    _set_operations(moment, resource)
-    _set_behaviour(moment, resource)
-    _set_failure_handling(moment, resource)
+    _set_meta(cluster, resource)
+    _set_operations(cluster, resource)
+    _set_behaviour(cluster, resource)
+    _set_failure_handling(cluster, resource)
     resource.next_role = target_role(resource)
     capacity: dict[str, str] = {}
-    add_settings(capacity, merged, "utilization", moment.document, Circumstances(moment.now))
+    add_settings(capacity, merged, "utilization", cluster.document, RuleInput(cluster.now))
     resource.utilization = {key: whole_number(value) or 0 for key, value in capacity.items()}
-    moment.by_id.setdefault(resource.id, resource)
+    cluster.by_id.setdefault(resource.id, resource)
     return resource
 
 
-def _with_template(moment: ClusterModel, element: Element) -> Element:
-    """Return a primitive with what its template sets; where both set something, the primitive counts."""
+def _with_template(cluster: ClusterModel, element: Element) -> Element:
+    """Merge a primitive with its template; the primitive's settings take precedence."""
     reference = element.attrib.get("template")
-    templates = children(moment.document.section("configuration", "resources"), "template") if reference else ()
+    templates = children(cluster.document.section("configuration", "resources"), "template") if reference else ()
     template = next((candidate for candidate in templates if candidate.attrib.get("id") == reference), None)
     if template is None:
         return element
-    users = moment.templates.setdefault(reference or "", [])
+    users = cluster.templates.setdefault(reference or "", [])
     if element.attrib["id"] not in users:
         users.append(element.attrib["id"])
     attributes = {**template.attrib, **element.attrib}
-    return Implied(element.tag, attributes, element.line, [*template.children, *element.children])
+    return ImplicitElement(element.tag, attributes, element.line, [*template.children, *element.children])
 
 
-def _set_meta(moment: ClusterModel, resource: Resource) -> None:
-    """Set the meta attributes: its own, those of what holds it, the defaults, and what a clone implies."""
-    meta, circumstances = resource.meta, Circumstances(moment.now, agent=resource.agent)
+def _set_meta(cluster: ClusterModel, resource: Resource) -> None:
+    """Set a resource's meta attributes from its element, its ancestors, rsc_defaults, and its clone's implicit values."""
+    meta, rule_input = resource.meta, RuleInput(cluster.now, agent=resource.agent)
     meta |= {name: value for name, value in resource.element.attrib.items() if name != "description"}
     if resource.element.tag in ("master", "master_slave"):
         meta["promotable"] = _TRUE
-    add_settings(meta, resource.element, "meta_attributes", moment.document, circumstances)
+    add_settings(meta, resource.element, "meta_attributes", cluster.document, rule_input)
     inherited: dict[str, str] = {}
-    for holder in holders(resource)[1:]:
-        add_settings(inherited, holder.element, "meta_attributes", moment.document, circumstances)
+    for ancestor in with_ancestors(resource)[1:]:
+        add_settings(inherited, ancestor.element, "meta_attributes", cluster.document, rule_input)
     resource.meta = inherited | meta
-    defaults = moment.document.section("configuration", "rsc_defaults")
-    add_settings(resource.meta, defaults, "meta_attributes", moment.document, circumstances)
+    defaults = cluster.document.section("configuration", "rsc_defaults")
+    add_settings(resource.meta, defaults, "meta_attributes", cluster.document, rule_input)
     if resource.parent is not None:
         resource.meta = resource.parent.meta | resource.meta
 
 
-def _set_operations(moment: ClusterModel, resource: Resource) -> None:
+def _set_operations(cluster: ClusterModel, resource: Resource) -> None:
     """Keep the operations; those of a template count where the primitive has none of this name and role."""
     seen: set[tuple[str | None, str | None]] = set()
-    for holder in reversed(list(children(resource.element, "operations"))):
-        found = list(children(moment.document.resolved(holder), "op"))
+    for section in reversed(list(children(resource.element, "operations"))):
+        found = list(children(cluster.document.resolved(section), "op"))
         resource.operations += [operation for operation in found if _operation_key(operation) not in seen]
         seen |= {_operation_key(operation) for operation in found}
 
@@ -114,22 +114,22 @@ def _operation_key(element: Element) -> tuple[str | None, str | None]:
     return element.attrib.get("name"), None if role in ("", "started", "slave", "unpromoted") else role
 
 
-def _set_behaviour(moment: ClusterModel, resource: Resource) -> None:
+def _set_behaviour(cluster: ClusterModel, resource: Resource) -> None:
     meta = resource.meta
     managed = meta.get("is-managed", "default")
     resource.managed = managed.lower() == "default" or is_true(managed)
-    if is_true(meta.get("maintenance")) or is_on(moment.options, "maintenance-mode"):
+    if is_true(meta.get("maintenance")) or is_on(cluster.options, "maintenance-mode"):
         resource.managed, resource.maintenance = False, True
     resource.priority = score_of(meta.get("priority"))
     resource.critical = "critical" not in meta or is_true(meta["critical"])
     resource.stickiness = score_of(meta.get("resource-stickiness"))
     resource.is_connection = resource.kind == ResourceKind.PRIMITIVE and is_connection(resource.element)
     resource.is_fence_device = resource.standard == "stonith"
-    moment.has_fencing = moment.has_fencing or resource.is_fence_device
+    cluster.has_fencing = cluster.has_fencing or resource.is_fence_device
     resource.multiple_active = (meta.get("multiple-active") or "stop_start").lower()
     resource.unique = resource.top.kind != ResourceKind.CLONE or _is_unique(resource)
     resource.promotable = resource.top.kind == ResourceKind.CLONE and is_true(meta.get("promotable"))
-    resource.requires = _requires(moment, resource)
+    resource.requires = _requires(cluster, resource)
 
 
 def _is_unique(resource: Resource) -> bool:
@@ -137,9 +137,9 @@ def _is_unique(resource: Resource) -> bool:
     return is_true(value) if value is not None else count_of(resource.meta.get("clone-node-max"), 1) > 1
 
 
-def _requires(moment: ClusterModel, resource: Resource) -> str:
-    """Return what must be there before it is started: nothing, quorum, fencing or unfencing."""
-    fencing = is_on(moment.options, "fencing-enabled")
+def _requires(cluster: ClusterModel, resource: Resource) -> str:
+    """Return the effective value of `requires`: nothing, quorum, fencing or unfencing."""
+    fencing = is_on(cluster.options, "fencing-enabled")
     value = (resource.meta.get("requires") or "").lower()
     if value in ("nothing", "quorum", "fencing"):
         return value
@@ -149,72 +149,72 @@ def _requires(moment: ClusterModel, resource: Resource) -> str:
         return "quorum"
     if fencing:
         return "fencing"
-    return "nothing" if moment.no_quorum_policy == "ignore" else "quorum"
+    return "nothing" if cluster.no_quorum_policy == "ignore" else "quorum"
 
 
-def _set_failure_handling(moment: ClusterModel, resource: Resource) -> None:
+def _set_failure_handling(cluster: ClusterModel, resource: Resource) -> None:
     threshold = score_of(resource.meta.get("migration-threshold"), INFINITY)
     resource.migration_threshold = INFINITY if threshold < 0 else threshold
     resource.failure_timeout_ms = milliseconds(resource.meta.get("failure-timeout"))
     if resource.is_connection and "container" not in resource.meta:
         parameters: dict[str, str] = {}
-        circumstances = Circumstances(moment.now, agent=resource.agent)
-        add_settings(parameters, resource.element, "instance_attributes", moment.document, circumstances)
+        rule_input = RuleInput(cluster.now, agent=resource.agent)
+        add_settings(parameters, resource.element, "instance_attributes", cluster.document, rule_input)
         if interval := parameters.get("reconnect_interval"):
             resource.reconnect_ms = resource.failure_timeout_ms = milliseconds(interval)
 
 
 def target_role(resource: Resource) -> Role:
-    """Return the role above which the configuration keeps a resource; UNKNOWN where it does not."""
+    """Return the target-role if it limits the resource (Stopped or Unpromoted), else UNKNOWN."""
     role = role_of(resource.meta.get("target-role"))
     if role == Role.STOPPED or (role == Role.UNPROMOTED and resource.top.promotable):
         return role
     return Role.UNKNOWN
 
 
-def _add_inner(moment: ClusterModel, resource: Resource, instance: str) -> None:
-    """Read what a group or clone holds."""
+def _add_children(cluster: ClusterModel, resource: Resource, instance: str) -> None:
+    """Read the members of a group or the instances of a clone."""
     if resource.kind == ResourceKind.GROUP:
         resource.ordered = is_true(resource.meta.get("ordered", "true"))
         resource.colocated = is_true(resource.meta.get("collocated", "true"))
         for element in children(resource.element, "primitive"):
-            resource.children.append(read_resource(moment, element, resource, instance))
+            resource.children.append(read_resource(cluster, element, resource, instance))
     elif resource.kind == ResourceKind.CLONE:
-        _add_instances(moment, resource)
+        _add_instances(cluster, resource)
     elif resource.standard not in _UNIQUE_STANDARDS and resource.unique and resource.top.kind == ResourceKind.CLONE:
-        _make_anonymous(moment, resource.top)
+        _make_anonymous(cluster, resource.top)
         resource.unique = False
 
 
-def _make_anonymous(moment: ClusterModel, clone: Resource) -> None:
-    """Take the instances of a clone as interchangeable, as its agent cannot tell them apart."""
+def _make_anonymous(cluster: ClusterModel, clone: Resource) -> None:
+    """Make a clone anonymous, because its agent's class does not support unique instances."""
     clone.node_max = 1
-    clone.instance_max = min(clone.instance_max, len(moment.nodes))
+    clone.instance_max = min(clone.instance_max, len(cluster.nodes))
     for part in clone.walk():
         part.unique = False
         part.meta["globally-unique"] = CibValue("false", 0)
 
 
-def _add_instances(moment: ClusterModel, clone: Resource) -> None:
+def _add_instances(cluster: ClusterModel, clone: Resource) -> None:
     meta = clone.meta
     if clone.promotable:
         clone.promoted_max = count_of(meta.get("promoted-max", meta.get("master-max")), 1)
         clone.promoted_node_max = count_of(meta.get("promoted-node-max", meta.get("master-node-max")), 1)
     clone.node_max = count_of(meta.get("clone-node-max"), 1) if clone.unique else 1
-    clone.instance_max = count_of(meta.get("clone-max"), max(1, len(moment.nodes)))
+    clone.instance_max = count_of(meta.get("clone-max"), max(1, len(cluster.nodes)))
     clone.template = child(clone.element, "primitive", "group")
     meta.setdefault("resource-stickiness", CibValue("1", 0))
     meta["globally-unique"] = CibValue("true" if clone.unique else "false", 0)
     for _ in range(max(clone.instance_max, 1)):
-        add_instance(moment, clone)
+        add_instance(cluster, clone)
 
 
-def add_instance(moment: ClusterModel, clone: Resource) -> Resource | None:
+def add_instance(cluster: ClusterModel, clone: Resource) -> Resource | None:
     """Add an instance to a clone; one above clone-max is to be removed."""
     if clone.template is None:
         return None
     is_surplus = clone.created >= clone.instance_max
-    instance = read_resource(moment, clone.template, clone, str(clone.created))
+    instance = read_resource(cluster, clone.template, clone, str(clone.created))
     clone.created += 1
     clone.children.append(instance)
     if is_surplus:
@@ -223,14 +223,14 @@ def add_instance(moment: ClusterModel, clone: Resource) -> Resource | None:
     return instance
 
 
-def allow_by_default(moment: ClusterModel, resource: Resource) -> None:
+def allow_by_default(cluster: ClusterModel, resource: Resource) -> None:
     """Allow a resource on all nodes, unless the cluster asks for a constraint first (symmetric-cluster=false)."""
-    if is_on(moment.options, "symmetric-cluster"):
-        for node in moment.nodes:
+    if is_on(cluster.options, "symmetric-cluster"):
+        for node in cluster.nodes:
             if node.probes != Probes.NEVER:
                 _allow(resource, node)
     elif resource.is_connection and "container" in resource.meta:
-        moment.set_place_of_all(resource, 0)
+        cluster.set_place_of_all(resource, 0)
 
 
 def _allow(resource: Resource, node: Node) -> None:
@@ -242,10 +242,10 @@ def _allow(resource: Resource, node: Node) -> None:
         resource.places[node.id] = NodeScore(node, node.score, node.probes)
 
 
-def parameters_on(moment: ClusterModel, resource: Resource, node: Node) -> dict[str, str]:
+def parameters_on(cluster: ClusterModel, resource: Resource, node: Node) -> dict[str, str]:
     """Return the parameters of a resource, with those of its group and clone; rules may choose other ones for each node."""
-    circumstances = Circumstances(moment.now, node_attributes=node.attributes)
+    rule_input = RuleInput(cluster.now, node_attributes=node.attributes)
     found: dict[str, str] = {}
-    for holder in holders(resource):
-        add_settings(found, holder.element, "instance_attributes", moment.document, circumstances)
+    for ancestor in with_ancestors(resource):
+        add_settings(found, ancestor.element, "instance_attributes", cluster.document, rule_input)
     return found

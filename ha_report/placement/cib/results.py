@@ -1,4 +1,4 @@
-"""What the result of one operation in a node's history says about the resource.
+"""Applies one result from a node's operation history to the state of its resource.
 
 Source: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op, remap_operation, update_resource_state).
 """
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.digests import has_changed_since
 from ha_report.placement.cib.fail_counts import expected_rc, fail_count
-from ha_report.placement.cib.migrations import migrated, migration_failed
+from ha_report.placement.cib.migrations import migration_failed, migration_succeeded
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.operations import OnFail, interval_of, on_fail_of
 from ha_report.placement.cib.options import is_on
@@ -27,7 +27,7 @@ _TASKS = ("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrat
 
 @dataclass(eq=False, repr=False)
 class Result:
-    """A result of an operation, as far as it has been understood."""
+    """An operation result; `status` and `rc` are remapped while it is applied."""
 
     resource: Resource
     node: Node
@@ -40,7 +40,7 @@ class Result:
 
     @property
     def is_probe(self) -> bool:
-        """Whether the cluster only looked whether the resource runs."""
+        """Whether the operation is a probe: a monitor with interval 0."""
         return self.task == "monitor" and self.interval_ms == 0
 
     @property
@@ -53,27 +53,27 @@ class Result:
 
 
 def apply_result(
-    moment: ClusterModel, resource: Resource, node: Node, entry: Element, on_fail: OnFail, last_failure: Element | None
+    cluster: ClusterModel, resource: Resource, node: Node, entry: Element, on_fail: OnFail, last_failure: Element | None
 ) -> tuple[OnFail, Element | None]:
-    """Apply a result; return what follows from all failures so far, and the last one."""
+    """Apply a result; return the on-fail response to all failures so far, and the last failure."""
     result = _result(resource, node, entry)
     if result is None:
         return on_fail, last_failure
-    expired = _is_expired(moment, result)
+    expired = _is_expired(cluster, result)
     original = result.rc
-    on_fail = _understand(moment, result, on_fail, expired=expired)
+    on_fail = _remap_result(cluster, result, on_fail, expired=expired)
     if expired and _is_ignored(result, original):
         return on_fail, last_failure
     if result.is_missing_agent:
-        on_fail = _update_role(moment, result, result.expected, last_failure, on_fail)
+        on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
         _ban(result, "probe-failed")
         return on_fail, last_failure
     if result.status == PENDING:
         _set_pending(result, last_failure)
         return on_fail, last_failure
     if result.status == DONE:
-        return _update_role(moment, result, result.rc, last_failure, on_fail), last_failure
-    return _apply_failure(moment, result, on_fail, last_failure)
+        return _update_role(cluster, result, result.rc, last_failure, on_fail), last_failure
+    return _apply_failure(cluster, result, on_fail, last_failure)
 
 
 def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
@@ -87,7 +87,7 @@ def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
     return Result(resource, node, entry, task, interval_of(entry), status, rc, expected_rc(entry))
 
 
-def _is_expired(moment: ClusterModel, result: Result) -> bool:
+def _is_expired(cluster: ClusterModel, result: Result) -> bool:
     """Return whether a failure is so old that it no longer counts (failure-timeout)."""
     resource, node = result.resource, result.node
     timeout_s = resource.failure_timeout_ms // 1000
@@ -95,32 +95,32 @@ def _is_expired(moment: ClusterModel, result: Result) -> bool:
     is_last_failure = result.entry.attrib.get("id", "").endswith("_last_failure_0")
     if result.status == NOT_INSTALLED:
         return False
-    is_old = bool(timeout_s and changed and moment.now.timestamp() >= changed + timeout_s)
-    if is_old and not _waits_for_fencing(moment, result):
-        if fail_count(moment, resource, node, effective=False).failures:
-            if fail_count(moment, resource, node).failures:
+    is_old = bool(timeout_s and changed and cluster.now.timestamp() >= changed + timeout_s)
+    if is_old and not _waits_for_fencing(cluster, result):
+        if fail_count(cluster, resource, node, effective=False).failures:
+            if fail_count(cluster, resource, node).failures:
                 return False
             resource.cleared_on.add(node.id)
         elif is_last_failure and resource.reconnect_ms:
             resource.cleared_on.add(node.id)
         return not (result.is_probe and result.rc in (_OK, _NOT_RUNNING, _PROMOTED, _DEGRADED, _DEGRADED_PROMOTED))
     is_retried = is_last_failure and result.task in ("start", "monitor")
-    if is_retried and has_changed_since(moment, resource, node, result.entry):
+    if is_retried and has_changed_since(cluster, resource, node, result.entry):
         resource.cleared_on.add(node.id)
     return False
 
 
-def _waits_for_fencing(moment: ClusterModel, result: Result) -> bool:
+def _waits_for_fencing(cluster: ClusterModel, result: Result) -> bool:
     """Return whether the failure of a connection counts until the remote node is fenced."""
     resource = result.resource
-    if not resource.reconnect_ms or not is_on(moment.options, "fencing-enabled") or not result.interval_ms:
+    if not resource.reconnect_ms or not is_on(cluster.options, "fencing-enabled") or not result.interval_ms:
         return False
-    node = moment.node(resource.id)
+    node = cluster.node(resource.id)
     return result.task == "monitor" and node is not None and not node.is_fenced
 
 
 def _is_ignored(result: Result, original: int) -> bool:
-    """Return whether an expired result says nothing."""
+    """Return whether an expired result is to be ignored."""
     if result.is_missing_agent and original != result.expected:
         if result.resource.role <= Role.STOPPED:
             result.resource.role = Role.UNKNOWN
@@ -130,7 +130,7 @@ def _is_ignored(result: Result, original: int) -> bool:
     return result.interval_ms == 0 or (result.node.online and not result.node.unclean)
 
 
-def _understand(moment: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
+def _remap_result(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     """Set the status that follows from the return code, and the role that it proves."""
     result.rc = {_DEGRADED: _OK, _DEGRADED_PROMOTED: _PROMOTED}.get(result.rc, result.rc)
     if result.is_missing_agent:
@@ -140,10 +140,10 @@ def _understand(moment: ClusterModel, result: Result, on_fail: OnFail, *, expire
     if result.status not in (DONE, ERROR):
         return on_fail
     result.status = DONE if result.rc == result.expected and result.expected >= 0 else ERROR
-    return _understand_code(moment, result, on_fail, expired=expired)
+    return _remap_rc(cluster, result, on_fail, expired=expired)
 
 
-def _understand_code(moment: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
+def _remap_rc(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     resource = result.resource
     if result.rc == _OK and result.is_probe and result.expected == _NOT_RUNNING:
         result.status = DONE
@@ -151,21 +151,21 @@ def _understand_code(moment: ClusterModel, result: Result, on_fail: OnFail, *, e
         result.status, resource.role, resource.next_role = DONE, Role.STOPPED, Role.UNKNOWN
         return OnFail.IGNORE
     elif result.rc in (_PROMOTED, _FAILED_PROMOTED):
-        _understand_promoted(result, expired=expired)
+        _remap_promoted(result, expired=expired)
     elif result.rc == _NOT_CONFIGURED:
         result.status = FATAL
     elif result.rc == _UNIMPLEMENTED and result.interval_ms:
         result.status = NOT_SUPPORTED
     elif result.rc in (_UNIMPLEMENTED, _MISSING, _INVALID, _NO_PRIVILEGE):
         if not expired:
-            _block_if_stuck(moment, result)
+            _block_if_stuck(cluster, result)
         result.status = HARD
     elif result.rc not in (_OK, _NOT_RUNNING):
         result.status = ERROR
     return on_fail
 
 
-def _understand_promoted(result: Result, *, expired: bool) -> None:
+def _remap_promoted(result: Result, *, expired: bool) -> None:
     if result.rc == _PROMOTED and result.is_probe and result.rc != result.expected:
         result.status = DONE
     if result.rc == _FAILED_PROMOTED:
@@ -174,19 +174,19 @@ def _understand_promoted(result: Result, *, expired: bool) -> None:
         result.resource.role = Role.PROMOTED
 
 
-def _block_if_stuck(moment: ClusterModel, result: Result) -> None:
+def _block_if_stuck(cluster: ClusterModel, result: Result) -> None:
     """Block a resource whose stop failed on a node that cannot be fenced."""
-    if result.task == "stop" and not can_fence(moment, result.node):
+    if result.task == "stop" and not can_fence(cluster, result.node):
         result.resource.managed, result.resource.blocked = False, True
-        _note(result, result.node, "stop-failed")
+        _record_ban(result, result.node, "stop-failed")
 
 
-def _note(result: Result, node: Node | None, why: str) -> None:
+def _record_ban(result: Result, node: Node | None, why: str) -> None:
     result.resource.bans.append(Ban(node, why, result.entry.line, result.task, result.rc))
 
 
 def _ban(result: Result, why: str) -> None:
-    """Keep the resource away from the node, and with it all instances that are interchangeable."""
+    """Ban the resource from the result's node; for an anonymous clone, all its instances."""
     resource = result.resource if result.resource.unique else result.resource.top
     resource.add_score(result.node, -INFINITY)
     recorded = whole_number(result.entry.attrib.get("rc-code"))
@@ -194,12 +194,12 @@ def _ban(result: Result, why: str) -> None:
 
 
 def set_active(resource: Resource) -> None:
-    """Note that a resource runs; an instance of a promotable clone is unpromoted until known better."""
+    """Set the role to Started, or to Unpromoted for an instance of a promotable clone."""
     resource.role = Role.UNPROMOTED if resource.top.promotable else Role.STARTED
 
 
 def _set_pending(result: Result, last_failure: Element | None) -> None:
-    """Note an operation that has not ended; one whose later failure is recorded says nothing."""
+    """Apply a pending operation, unless a later failure of the same operation is recorded."""
     resource = result.resource
     if last_failure is not None and _is_same_and_newer(result, last_failure):
         return
@@ -223,9 +223,9 @@ def _key(entry: Element) -> str | None:
 
 
 def _update_role(
-    moment: ClusterModel, result: Result, rc: int, last_failure: Element | None, on_fail: OnFail
+    cluster: ClusterModel, result: Result, rc: int, last_failure: Element | None, on_fail: OnFail
 ) -> OnFail:
-    """Set the role that a success proves; return what is left of earlier failures."""
+    """Set the role after a successful operation; return the on-fail response that still applies."""
     resource, task = result.resource, result.task
     roles = {"start": Role.STARTED, "stop": Role.STOPPED, "promote": Role.PROMOTED, "migrate_from": Role.STARTED}
     clears = task in roles
@@ -238,7 +238,7 @@ def _update_role(
     elif task in roles:
         resource.role = roles[task]
     elif task == "migrate_to":
-        migrated(moment, resource, result.node, result.entry)
+        migration_succeeded(cluster, resource, result.node, result.entry)
     else:
         clears = task == "monitor" and last_failure is not None and _key(result.entry) == _key(last_failure)
         if resource.role < Role.STARTED:
@@ -255,35 +255,35 @@ def _cleared(resource: Resource, on_fail: OnFail) -> OnFail:
 
 
 def _apply_failure(
-    moment: ClusterModel, result: Result, on_fail: OnFail, last_failure: Element | None
+    cluster: ClusterModel, result: Result, on_fail: OnFail, last_failure: Element | None
 ) -> tuple[OnFail, Element | None]:
     resource = result.resource
-    strategy = on_fail_of(moment, resource, result.task, result.interval_ms)
+    strategy = on_fail_of(cluster, resource, result.task, result.interval_ms)
     if result.status == NOT_INSTALLED:
         on_fail = OnFail.BAN if strategy == OnFail.IGNORE else on_fail
         _ban(result, "hard-error")
     elif strategy == OnFail.IGNORE or (strategy == OnFail.RESTART_CONTAINER and result.task == "stop"):
-        on_fail = _update_role(moment, result, result.expected, last_failure, on_fail)
+        on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
         resource.ignores_failure = True
         if strategy == OnFail.RESTART_CONTAINER and on_fail <= OnFail.RESTART:
             on_fail = strategy
         return on_fail, last_failure
-    _set_role_after_failure(moment, result, strategy)
+    _set_role_after_failure(cluster, result, strategy)
     if result.status == HARD:
         _ban(result, "hard-error")
     elif result.status == FATAL:
-        moment.set_place_of_all(resource if resource.unique else resource.top, -INFINITY)
-        _note(result, None, "fatal-error")
+        cluster.set_place_of_all(resource if resource.unique else resource.top, -INFINITY)
+        _record_ban(result, None, "fatal-error")
     return max(on_fail, strategy), result.entry
 
 
-def _set_role_after_failure(moment: ClusterModel, result: Result, strategy: OnFail) -> None:
+def _set_role_after_failure(cluster: ClusterModel, result: Result, strategy: OnFail) -> None:
     resource, task = result.resource, result.task
     if task == "stop":
         resource.add_score(result.node, -INFINITY)
-        _note(result, result.node, "stop-failed")
+        _record_ban(result, result.node, "stop-failed")
     elif task in ("migrate_to", "migrate_from"):
-        migration_failed(moment, resource, result.node, result.entry, task)
+        migration_failed(cluster, resource, result.node, result.entry, task)
     elif task == "promote":
         resource.role = Role.PROMOTED
     elif task == "demote":
@@ -295,8 +295,8 @@ def _set_role_after_failure(moment: ClusterModel, result: Result, strategy: OnFa
     stays_stopped = strategy == OnFail.STOP or (strategy == OnFail.RESET_REMOTE and resource.reconnect_ms > 0)
     if stays_stopped:
         resource.next_role = max(resource.next_role, Role.STOPPED)
-        _ban_everywhere(moment, resource)
-        _note(result, None, "stopped-after-failure")
+        _ban_everywhere(cluster, resource)
+        _record_ban(result, None, "stopped-after-failure")
     elif task == "promote" and resource.next_role < Role.UNPROMOTED:
         resource.next_role = Role.UNPROMOTED
 
@@ -309,6 +309,6 @@ def _set_role_after_demote(result: Result, strategy: OnFail) -> None:
         resource.role = Role.STOPPED if result.rc == _NOT_RUNNING else Role.UNPROMOTED
 
 
-def _ban_everywhere(moment: ClusterModel, resource: Resource) -> None:
+def _ban_everywhere(cluster: ClusterModel, resource: Resource) -> None:
     target = resource.top if resource.top.kind == ResourceKind.CLONE and not resource.top.unique else resource
-    target.places = {node.id: NodeScore(node, -INFINITY, node.probes) for node in moment.nodes}
+    target.places = {node.id: NodeScore(node, -INFINITY, node.probes) for node in cluster.nodes}

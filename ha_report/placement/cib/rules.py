@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.values import compared, milliseconds, moment, whole_number
+from ha_report.placement.cib.values import compared, milliseconds, parse_date, whole_number
 
 _SUBMATCH = when_used(r"%(\d)")
 _RANGE = when_used(r"(\d*)-?(\d*)")
@@ -20,8 +20,8 @@ _DURATIONS = ("years", "months", "weeks", "days", "hours", "minutes", "seconds")
 _COMPARISONS = {"eq": eq, "ne": ne, "lt": lt, "lte": le, "gt": gt, "gte": ge}
 
 
-class Circumstances(NamedTuple):
-    """What a rule may ask for."""
+class RuleInput(NamedTuple):
+    """The values against which a rule is evaluated."""
 
     now: datetime
     node_attributes: Mapping[str, str] = {}
@@ -33,36 +33,36 @@ class Circumstances(NamedTuple):
     groups: Sequence[str] = ()  # what the pattern of a constraint matched
 
 
-def is_met(rule: Element | None, circumstances: Circumstances) -> bool:
+def is_met(rule: Element | None, rule_input: RuleInput) -> bool:
     """Return whether a rule is met."""
     if rule is None:
         return False
-    results = (_condition(condition, circumstances) for condition in rule.children)
+    results = (_condition(condition, rule_input) for condition in rule.children)
     if not rule.children:
         return True
     return any(results) if (rule.attrib.get("boolean-op") or "and").lower() == "or" else all(results)
 
 
-def _condition(element: Element, circumstances: Circumstances) -> bool:
+def _condition(element: Element, rule_input: RuleInput) -> bool:
     evaluate = _CONDITIONS.get(element.tag)
-    return evaluate is not None and evaluate(element, circumstances)
+    return evaluate is not None and evaluate(element, rule_input)
 
 
 def expanded(text: str, groups: Sequence[str]) -> str:
-    """Return a text with what a pattern matched in place of %0 to %9."""
+    """Replace %0 to %9 in a text with the submatches of an rsc-pattern."""
     if not groups:
         return text
     return _SUBMATCH.sub(lambda found: groups[int(found[1])] if int(found[1]) < len(groups) else "", text)
 
 
-def _attribute(element: Element, circumstances: Circumstances) -> bool:
+def _attribute(element: Element, rule_input: RuleInput) -> bool:
     name, operation = element.attrib.get("attribute"), (element.attrib.get("operation") or "").lower()
     if name is None:
         return False
-    actual = circumstances.node_attributes.get(expanded(name, circumstances.groups))
+    actual = rule_input.node_attributes.get(expanded(name, rule_input.groups))
     if operation in ("defined", "not_defined"):
         return (actual is not None) == (operation == "defined")
-    reference = _reference(element, circumstances)
+    reference = _reference(element, rule_input)
     compare = _COMPARISONS.get(operation)
     if compare is None or "value" not in element.attrib:
         return False
@@ -71,12 +71,12 @@ def _attribute(element: Element, circumstances: Circumstances) -> bool:
     return bool(compare(_order(actual, reference, _type(element, operation, actual, reference)), 0))
 
 
-def _reference(element: Element, circumstances: Circumstances) -> str | None:
+def _reference(element: Element, rule_input: RuleInput) -> str | None:
     value = element.attrib.get("value") or ""
     source = (element.attrib.get("value-source") or "literal").lower()
     if source == "param":
-        return circumstances.parameters.get(value)
-    return circumstances.meta.get(value) if source == "meta" else value
+        return rule_input.parameters.get(value)
+    return rule_input.meta.get(value) if source == "meta" else value
 
 
 def _type(element: Element, operation: str, actual: str | None, reference: str | None) -> str:
@@ -88,11 +88,11 @@ def _type(element: Element, operation: str, actual: str | None, reference: str |
     return "number" if "." in f"{actual}{reference}" else "integer"
 
 
-def misleading_type(element: Element, circumstances: Circumstances) -> tuple[str, str] | None:
+def misleading_type(element: Element, rule_input: RuleInput) -> tuple[str, str] | None:
     """Return the type by which an expression orders two numerals, and a likelier one that gives the opposite result."""
     operation = (element.attrib.get("operation") or "").lower()
-    actual = circumstances.node_attributes.get(expanded(element.attrib.get("attribute", ""), circumstances.groups))
-    reference = _reference(element, circumstances)
+    actual = rule_input.node_attributes.get(expanded(element.attrib.get("attribute", ""), rule_input.groups))
+    reference = _reference(element, rule_input)
     if operation not in ("lt", "lte", "gt", "gte") or not all(
         _NUMERAL.fullmatch(value or "") for value in (actual, reference)
     ):
@@ -126,23 +126,23 @@ def _version(text: str) -> list[int]:
     return [int(part) for part in re.findall(r"\d{1,9}", text)]
 
 
-def _agent(element: Element, circumstances: Circumstances) -> bool:
-    names = zip(("class", "provider", "type"), circumstances.agent, strict=True)
+def _agent(element: Element, rule_input: RuleInput) -> bool:
+    names = zip(("class", "provider", "type"), rule_input.agent, strict=True)
     return all(element.attrib.get(name) in (None, value) for name, value in names)
 
 
-def _operation(element: Element, circumstances: Circumstances) -> bool:
+def _operation(element: Element, rule_input: RuleInput) -> bool:
     interval = element.attrib.get("interval")
-    return element.attrib.get("name") == circumstances.operation and (
-        interval is None or milliseconds(interval) == circumstances.interval_ms
+    return element.attrib.get("name") == rule_input.operation and (
+        interval is None or milliseconds(interval) == rule_input.interval_ms
     )
 
 
-def _date(element: Element, circumstances: Circumstances) -> bool:
-    now, operation = circumstances.now, (element.attrib.get("operation") or "in_range").lower()
+def _date(element: Element, rule_input: RuleInput) -> bool:
+    now, operation = rule_input.now, (element.attrib.get("operation") or "in_range").lower()
     if operation == "date_spec":
         return any(_is_in_date_spec(spec, now) for spec in element.children if spec.tag == "date_spec")
-    start, end = moment(element.attrib.get("start")), moment(element.attrib.get("end"))
+    start, end = parse_date(element.attrib.get("start")), parse_date(element.attrib.get("end"))
     if operation == "gt":
         return start is not None and now > start
     if operation == "lt":
@@ -186,7 +186,7 @@ def _is_in_range(text: str, value: int) -> bool:
     return (not low or value >= int(low)) and (not high or value <= int(high))
 
 
-_CONDITIONS: dict[str, Callable[[Element, Circumstances], bool]] = {
+_CONDITIONS: dict[str, Callable[[Element, RuleInput], bool]] = {
     "rule": is_met,
     "expression": _attribute,
     "date_expression": _date,

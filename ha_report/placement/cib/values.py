@@ -1,4 +1,4 @@
-"""Scores, booleans, numbers and times as a CIB writes them.
+"""Parses the scores, booleans, numbers and times of a CIB, and adds scores.
 
 Source: Pacemaker's lib/common/scores.c, strings.c and iso8601.c.
 """
@@ -37,14 +37,14 @@ class CibValue(str):
     line: int
 
     def __new__(cls, text: str, line: int) -> Self:
-        """Return the value that stands on `line`."""
+        """Create a value that was read from `line`."""
         value = str.__new__(cls, text)
         value.line = line
         return value
 
 
 def line_of(value: str | None) -> int | None:
-    """Return the line of a value; None for one that stands in no file."""
+    """Return the CIB line of a value; None if it was not read from a file."""
     return value.line if isinstance(value, CibValue) else None
 
 
@@ -54,9 +54,11 @@ def is_true(text: str | None) -> bool:
 
 
 def boolean(text: str | None) -> bool | None:
-    """Return the truth that a text means; None for another text."""
+    """Parse a Pacemaker boolean; None if `text` is not one."""
     lower = (text or "").lower()
-    return True if lower in _TRUE else False if lower in _FALSE else None
+    if lower in _TRUE:
+        return True
+    return False if lower in _FALSE else None
 
 
 @lru_cache(maxsize=1024)  # a history repeats few values thousands of times
@@ -72,31 +74,31 @@ def count_of(text: str | None, default: int, least: int = 0) -> int:
     return default if number is None else min(max(number, least), MOST_INSTANCES)
 
 
-def limited(score: int) -> int:
+def clamped(score: int) -> int:
     """Return a score within -INFINITY and INFINITY."""
     return max(-INFINITY, min(INFINITY, score))
 
 
 def score_of(text: str | None, default: int = 0) -> int:
-    """Return the score that a text means."""
+    """Parse a score; return `default` if `text` is not one."""
     if text in _INFINITE:
         return _INFINITE[text]
     number = whole_number(text)
-    return default if number is None else limited(number)
+    return default if number is None else clamped(number)
 
 
-def added(first: int, second: int) -> int:
+def score_sum(first: int, second: int) -> int:
     """Return the sum of two scores: -INFINITY outweighs INFINITY, which outweighs all others."""
     if first <= -INFINITY or second <= -INFINITY:
         return -INFINITY
     if first >= INFINITY or second >= INFINITY:
         return INFINITY
-    return limited(first + second)
+    return clamped(first + second)
 
 
 def total(scores: Iterable[int]) -> int:
     """Return the sum of scores."""
-    return reduce(added, scores, 0)
+    return reduce(score_sum, scores, 0)
 
 
 def compared(first: Any, second: Any) -> int:
@@ -105,7 +107,7 @@ def compared(first: Any, second: Any) -> int:
 
 
 def milliseconds(text: str | None) -> int:
-    """Return the duration that a text such as 10, 5min or PT1H means."""
+    """Parse a duration such as 10, 5min or PT1H; 0 if `text` is not one."""
     if not text:
         return 0
     iso = _ISO_DURATION.fullmatch(text)
@@ -116,8 +118,8 @@ def milliseconds(text: str | None) -> int:
     return int(int(found[1]) * _UNITS_MS.get(found[2].lower(), 0)) if found else 0
 
 
-def moment(text: str | None) -> datetime | None:
-    """Return the time that an ISO 8601 text means, also one with the day of the year; UTC if it names no zone."""
+def parse_date(text: str | None) -> datetime | None:
+    """Parse an ISO 8601 time, including ordinal dates; it is in UTC if it has no zone."""
     if not text:
         return None
     from dateutil import parser as date_parser  # noqa: PLC0415 - few configurations have dates

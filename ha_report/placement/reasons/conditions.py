@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.elements import Implied
-from ha_report.placement.cib.rules import Circumstances, expanded, is_met, misleading_type
+from ha_report.placement.cib.elements import ImplicitElement
+from ha_report.placement.cib.rules import RuleInput, expanded, is_met, misleading_type
 from ha_report.placement.cib.values import line_of
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
@@ -13,24 +13,24 @@ _NAMES_OF_NODE = ("#uname", "#id")
 _BUILT_IN = ("#kind", "#is_dc", "#cluster-name", "#site-name")
 
 
-def condition_reasons(rule: Element, circumstances: Circumstances, node: str) -> Iterator[Reason]:
-    """Yield the conditions because of which a rule is met on a node, or is not."""
-    outcome = is_met(rule, circumstances)
+def condition_reasons(rule: Element, rule_input: RuleInput, node: str) -> Iterator[Reason]:
+    """Yield the conditions that determine whether a rule is met on a node."""
+    outcome = is_met(rule, rule_input)
     for condition in rule.children:
-        if is_met(Implied("rule", {}, condition.line, [condition]), circumstances) != outcome:
+        if is_met(ImplicitElement("rule", {}, condition.line, [condition]), rule_input) != outcome:
             continue
         if condition.tag == "rule":
-            yield from condition_reasons(condition, circumstances, node)
+            yield from condition_reasons(condition, rule_input, node)
         elif condition.tag == "date_expression":
             yield _date_reason(condition, is_now=outcome)
         elif condition.tag == "expression" and condition.attrib.get("attribute") not in _NAMES_OF_NODE:
-            reason = _attribute_reason(condition, circumstances, node)
-            yield reason._replace(because=tuple(_comparison_reasons(condition, circumstances)))
+            reason = _attribute_reason(condition, rule_input, node)
+            yield reason._replace(because=tuple(_comparison_reasons(condition, rule_input)))
 
 
-def _attribute_reason(condition: Element, circumstances: Circumstances, node: str) -> Reason:
-    name = expanded(condition.attrib.get("attribute", ""), circumstances.groups)
-    value, operation = circumstances.node_attributes.get(name), condition.attrib.get("operation", "")
+def _attribute_reason(condition: Element, rule_input: RuleInput, node: str) -> Reason:
+    name = expanded(condition.attrib.get("attribute", ""), rule_input.groups)
+    value, operation = rule_input.node_attributes.get(name), condition.attrib.get("operation", "")
     test = f"{name} {operation} {condition.attrib['value']}" if "value" in condition.attrib else f"{operation} {name}"
     if value is None:
         clause = Phrase("{name} is not set on {node}", name=name, node=node)
@@ -44,9 +44,9 @@ def _attribute_reason(condition: Element, circumstances: Circumstances, node: st
     )
 
 
-def _comparison_reasons(condition: Element, circumstances: Circumstances) -> Iterator[Reason]:
-    """Yield that the type of a comparison decides it: 4.10 is less than 4.9 as a number, and more as a version."""
-    if types := misleading_type(condition, circumstances):
+def _comparison_reasons(condition: Element, rule_input: RuleInput) -> Iterator[Reason]:
+    """Yield a reason if the comparison's type decides it: 4.10 is less than 4.9 as a number, but not as a version."""
+    if types := misleading_type(condition, rule_input):
         words = {"used": types[0], "other": types[1], "id": condition.attrib.get("id")}
         text = Phrase("The values are compared with type={used}; type={other} would give the opposite result", **words)
         step = Phrase(

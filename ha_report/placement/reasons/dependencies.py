@@ -7,15 +7,15 @@ from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.assignment.colocated_scores import has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, holders
-from ha_report.placement.reasons.reason import Reason, Situation, shown_name
+from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, with_ancestors
+from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id
 from ha_report.translation import Phrase
 
 Explain = Callable[[Resource, Node], tuple[Reason, ...]]  # why another resource is not on a node
 
 
 def dependency_reasons(
-    situation: Situation, resource: Resource, node: Node, together: list[Resource], explain: Explain
+    placement: SchedulerResult, resource: Resource, node: Node, together: list[Resource], explain: Explain
 ) -> Iterator[Reason]:
     """Yield which other resources keep a resource from a node, besides those of its own group."""
     for colocation in this_with(resource):
@@ -31,13 +31,13 @@ def dependency_reasons(
         if colocation.dependent in together:
             continue
         if colocation.score >= INFINITY and has_influence(colocation):
-            yield from _needed_by(situation, colocation, resource, node, explain)
+            yield from _needed_by(placement, colocation, resource, node, explain)
         elif colocation.score <= -INFINITY and node in colocation.dependent.nodes():
             yield from _avoids(colocation, colocation.dependent, resource, node)
     yield from (limit for limit in limits if limit.kind != "clone-max")
 
 
-def _places(colocation: Colocation) -> list[Node]:
+def _primary_nodes(colocation: Colocation) -> list[Node]:
     """Return the nodes where the primary resource will be, in the role that is asked for."""
     primary = colocation.primary
     inner = (
@@ -52,23 +52,27 @@ def _places(colocation: Colocation) -> list[Node]:
 
 
 def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Explain) -> Iterator[Reason]:
-    places = _places(colocation)
-    if node in places or not colocation.primary.places:
+    primary_nodes = _primary_nodes(colocation)
+    if node in primary_nodes or not colocation.primary.places:
         return
     if colocation.attribute != "#uname" and any(
-        place.attributes.get(colocation.attribute) == node.attributes.get(colocation.attribute) for place in places
+        candidate.attributes.get(colocation.attribute) == node.attributes.get(colocation.attribute)
+        for candidate in primary_nodes
     ):
         return
-    name, other = shown_name(colocation.dependent if colocation.explicit else resource), shown_name(colocation.primary)
+    name, other = (
+        configured_id(colocation.dependent if colocation.explicit else resource),
+        configured_id(colocation.primary),
+    )
     because = explain(colocation.primary, node)
-    words = {"resource": name, "other": other, "nodes": listed(place.name for place in places)}
-    if colocation.primary_role == Role.PROMOTED and places:
+    words = {"resource": name, "other": other, "nodes": listed(candidate.name for candidate in primary_nodes)}
+    if colocation.primary_role == Role.PROMOTED and primary_nodes:
         text = Phrase("{resource} needs {other} promoted on its node, but that is promoted on {nodes}", **words)
     elif colocation.primary_role == Role.PROMOTED:
         text = Phrase("{resource} needs {other} promoted on its node, but that is not promoted anywhere", **words)
-    elif not places:
+    elif not primary_nodes:
         text = Phrase("{resource} has to run with {other}, which is not running", **words)
-    elif all(place in colocation.primary.nodes(current=True) for place in places):
+    elif all(candidate in colocation.primary.nodes(current=True) for candidate in primary_nodes):
         text = Phrase("{resource} has to run with {other}, which is running on {nodes}", **words)
     else:
         text = Phrase("{resource} has to run with {other}, which is assigned to {nodes}", **words)
@@ -77,61 +81,65 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
 
 
 def _avoids(colocation: Colocation, other: Resource, resource: Resource, node: Node) -> Iterator[Reason]:
-    nodes = _places(colocation) if other is colocation.primary else other.nodes()
+    nodes = _primary_nodes(colocation) if other is colocation.primary else other.nodes()
     if node in nodes:
-        words = {"resource": shown_name(resource), "other": shown_name(other), "node": node.name}
+        words = {"resource": configured_id(resource), "other": configured_id(other), "node": node.name}
         if other is colocation.primary and colocation.primary_role == Role.PROMOTED:
             text = Phrase("{resource} must not run on {node}, where {other} is promoted", **words)
         elif node in other.nodes(current=True):
             text = Phrase("{resource} must not run on the same node as {other}, which runs on {node}", **words)
         else:
             text = Phrase("{resource} must not run on the same node as {other}, which is assigned to {node}", **words)
-        yield Reason("anti-colocation", text, colocation.line, colocation.id, shown_name(other), node.name)
+        yield Reason("anti-colocation", text, colocation.line, colocation.id, configured_id(other), node.name)
 
 
 def _needed_by(
-    situation: Situation, colocation: Colocation, resource: Resource, node: Node, explain: Explain
+    placement: SchedulerResult, colocation: Colocation, resource: Resource, node: Node, explain: Explain
 ) -> Iterator[Reason]:
     """Yield what has to run with the resource, and may not run on the node."""
     dependent = colocation.dependent
     first = next((part for part in dependent.walk() if not part.children), None)
-    place = dependent.places.get(node.id)
-    if first is None or dependent is resource or (place is not None and situation.score(first, node) > -INFINITY):
+    candidate = dependent.places.get(node.id)
+    if first is None or dependent is resource or (candidate is not None and placement.score(first, node) > -INFINITY):
         return
-    because, names = explain(dependent, node), [shown_name(holder) for holder in holders(resource)]
+    because, names = explain(dependent, node), [configured_id(ancestor) for ancestor in with_ancestors(resource)]
     if because and not all(cause.kind == "colocation" and cause.resource in names for cause in because):
-        words = {"other": shown_name(dependent), "resource": shown_name(resource), "node": node.name}
+        words = {"other": configured_id(dependent), "resource": configured_id(resource), "node": node.name}
         text = Phrase("{other} has to run with {resource}, and may not run on {node}", **words)
         element = colocation.id if colocation.explicit else None
-        yield Reason("needed-by", text, colocation.line, element, shown_name(dependent), node.name, because=because)
+        yield Reason("needed-by", text, colocation.line, element, configured_id(dependent), node.name, because=because)
 
 
 def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
-    """Yield that a clone or bundle already has as many instances as it may have, on the node or at all."""
+    """Yield a reason if a clone or bundle has reached its instance limit, on the node or in total."""
     clone = next(
         (
-            holder
-            for holder in (resource.top, resource.outermost)
-            if holder.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
+            ancestor
+            for ancestor in (resource.top, resource.outermost)
+            if ancestor.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
         ),
         None,
     )
     if clone is None or resource.assigned_to is node or clone is resource:
         return
-    alike = [each.assigned_to for each in _instances(clone, resource) if each.assigned_to and not each.removed]
-    here = alike.count(node)
-    if here >= clone.node_max:
+    instance_nodes = [
+        instance.assigned_to
+        for instance in _instances(clone, resource)
+        if instance.assigned_to and not instance.removed
+    ]
+    count_on_node = instance_nodes.count(node)
+    if count_on_node >= clone.node_max:
         text = Phrase.counted(
             "{node} already has {count} instance of {clone}, and is not allowed more",
             "{node} already has {count} instances of {clone}, and is not allowed more",
-            here,
+            count_on_node,
             node=node.name,
             clone=clone.id,
         )
         yield Reason(
             "clone-node-max", text, clone.element.line, resource=clone.id, node=node.name, name="clone-node-max"
         )
-    elif len(alike) >= clone.instance_max and alike:
+    elif len(instance_nodes) >= clone.instance_max and instance_nodes:
         setting = "replicas" if clone.kind == ResourceKind.BUNDLE else "clone-max"
         text = Phrase.counted(
             "{clone} is limited to {count} instance ({setting}={count}), assigned to {nodes}",
@@ -139,13 +147,13 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
             clone.instance_max,
             setting=setting,
             clone=clone.id,
-            nodes=listed(host.name for host in alike),
+            nodes=listed(host.name for host in instance_nodes),
         )
         yield Reason("clone-max", text, clone.element.line, resource=clone.id, name=setting)
 
 
 def _instances(clone: Resource, resource: Resource) -> list[Resource]:
-    """Return the resources of a clone or bundle that are like one of them."""
+    """Return all instances of `resource` in a clone, or all containers of a bundle."""
     if clone.kind == ResourceKind.BUNDLE:
         return [replica.container for replica in clone.replicas] if resource.is_container else []
     name = resource.element.attrib.get("id")
@@ -155,11 +163,11 @@ def _instances(clone: Resource, resource: Resource) -> list[Resource]:
 def waiting_reason(
     block: StartBlocker, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]
 ) -> Reason:
-    """Return what a resource waits for, though it has a node."""
+    """Return why a resource that is assigned to a node cannot start yet."""
     if block.loop is not None:
         text = Phrase(
             "{resources} wait for each other, because their order constraints form a loop ({constraints})",
-            resources=listed(map(shown_name, block.loop.resources)),
+            resources=listed(map(configured_id, block.loop.resources)),
             constraints=listed(order.id for order in block.loop.orders),
         )
         return Reason("order-loop", text, block.loop.orders[0].line, block.loop.orders[0].id)
@@ -173,8 +181,8 @@ def _waits_for_other(
     block: StartBlocker, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]
 ) -> Reason:
     """Return for which other resource, or for which node, a resource waits."""
-    name = shown_name(resource)
-    other = shown_name(block.other) if block.other is not None else ""
+    name = configured_id(resource)
+    other = configured_id(block.other) if block.other is not None else ""
     because = explain_all(block.other) if block.other is not None else ()
     element = block.constraint.id if isinstance(block.constraint, (Order, Colocation)) else None
     if block.why == "order" and isinstance(block.constraint, Order) and block.constraint.first_action == "promote":

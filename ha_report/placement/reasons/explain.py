@@ -6,18 +6,18 @@ from itertools import islice
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Node, Resource, ResourceKind, Role, holders
+from ha_report.placement.model import Node, Resource, ResourceKind, Role, with_ancestors
 from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limits, waiting_reason
 from ha_report.placement.reasons.limits import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.not_promoted import promotion_reasons
 from ha_report.placement.reasons.preferences import negative_reasons, preference_reasons
-from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, Situation, shown_name
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult, configured_id
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
 
-_DEEPEST = 6  # resources in a chain of which one needs the next
-_LEAVE_ALONE = (
+_MAX_DEPTH = 6  # of a chain of dependencies
+_UNMANAGED_KINDS = (
     "maintenance-mode",
     "resource-maintenance",
     "node-maintenance",
@@ -26,18 +26,18 @@ _LEAVE_ALONE = (
     "blocked-after-failure",
     "left-multiply-active",
 )
-_WITH_ROLES = {Role.PROMOTED: "Promoted", Role.UNPROMOTED: "Unpromoted"}
+_ROLE_NAMES = {Role.PROMOTED: "Promoted", Role.UNPROMOTED: "Unpromoted"}
 
 
-def units_of(moment_resources: Iterable[Resource], name: str) -> list[list[Resource]]:
-    """Return what a name stands for: units of primitives that run on one node together.
+def units_of(resources: Iterable[Resource], name: str) -> list[list[Resource]]:
+    """Return the "units" of the resource `name`: lists of primitives that run together on one node.
 
     A clone has a unit for each instance, and a group is one unit of its members.
     """
-    found = [part for resource in moment_resources for part in resource.walk() if _is_named(part, name)]
-    bundles = {part.outermost for part in found if part.is_bundled and part.outermost.child in holders(part)}
+    found = [part for resource in resources for part in resource.walk() if _is_named(part, name)]
+    bundles = {part.outermost for part in found if part.is_bundled and part.outermost.child in with_ancestors(part)}
     found = [part for part in found if part.outermost not in bundles] + list(bundles)
-    outer = [part for part in found if not any(holder in found for holder in holders(part)[1:])]
+    outer = [part for part in found if not any(ancestor in found for ancestor in with_ancestors(part)[1:])]
     return [unit for resource in outer for unit in _units(resource)]
 
 
@@ -56,36 +56,38 @@ def _units(resource: Resource) -> list[list[Resource]]:
 
 
 class Explainer:
-    """Explains one situation."""
+    """Explains the scheduler's placement of resources."""
 
-    def __init__(self, situation: Situation) -> None:
-        """Prepare for one situation."""
-        self._situation = situation
-        self._known: dict[tuple[Resource, str], tuple[Reason, ...]] = {}
-        self._open: list[tuple[Resource, str]] = []  # what is being explained: a circle ends there
+    def __init__(self, placement: SchedulerResult) -> None:
+        """Create an explainer for one result of the scheduler."""
+        self._placement = placement
+        self._cached_reasons: dict[tuple[Resource, str], tuple[Reason, ...]] = {}
+        self._in_progress: list[tuple[Resource, str]] = []  # guards against cycles
 
     def answers(self, name: str) -> list[PlacementAnswer]:
         """Return the answer for a resource on each node where it may be."""
-        units = units_of(self._situation.moment.resources, name)
+        units = units_of(self._placement.moment.resources, name)
         units = [unit for unit in units if not unit[0].removed or unit[0].active_on]
-        nodes = [node for node in self._situation.moment.nodes if _concerns(units, node)]
+        nodes = [node for node in self._placement.moment.nodes if _concerns(units, node)]
         return [self.answer(name, units, node) for node in nodes if units]
 
     def answer(self, name: str, units: list[list[Resource]], node: Node) -> PlacementAnswer:
         """Return the answer for the units of a resource on one node."""
-        here = next((unit for unit in units if all(node in member.active_on for member in unit)), None)
-        goes = next((unit for unit in units if self._goes_to(unit, node)), None)
-        if here is not None:
+        active_unit = next((unit for unit in units if all(node in member.active_on for member in unit)), None)
+        assigned_unit = next((unit for unit in units if self._goes_to(unit, node)), None)
+        if active_unit is not None:
             verdict = NodeVerdict.RUNS if node.online and not node.unclean else NodeVerdict.UNKNOWN
-            left_alone = self._why_left_alone(here, node)
-            stays = goes is not None or not any(member.managed for member in here)
-            reasons = left_alone + self._why_unpromoted(here, node) if stays else self._why_leaving(here, node)
-            return PlacementAnswer(name, node.name, verdict, _role(here), stays, reasons)
-        if goes is not None:
+            unmanaged = self._why_unmanaged(active_unit, node)
+            stays = assigned_unit is not None or not any(member.managed for member in active_unit)
+            reasons = (
+                unmanaged + self._why_unpromoted(active_unit, node) if stays else self._why_leaving(active_unit, node)
+            )
+            return PlacementAnswer(name, node.name, verdict, _role(active_unit), stays, reasons)
+        if assigned_unit is not None:
             text = Phrase("The cluster is about to start {resource} on {node}", resource=name, node=node.name)
-            starts = Reason("starts", text, name="requires" if goes[0].needs_fencing else None)
+            starts = Reason("starts", text, name="requires" if assigned_unit[0].needs_fencing else None)
             return PlacementAnswer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(starts,))
-        unit = max(units, key=lambda candidate: min(self._situation.score(member, node) for member in candidate))
+        unit = max(units, key=lambda candidate: min(self._placement.score(member, node) for member in candidate))
         if self._may_run(unit, node):
             return PlacementAnswer(
                 name, node.name, NodeVerdict.MAY_RUN, None, stays=False, reasons=self._why_elsewhere(unit, node)
@@ -94,11 +96,13 @@ class Explainer:
             name, node.name, NodeVerdict.MAY_NOT_RUN, None, stays=False, reasons=self.why_not(unit, node)
         )
 
-    def _why_left_alone(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
+    def _why_unmanaged(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why the cluster does nothing with what runs on a node."""
         if all(member.managed for member in unit):
             return ()
-        return tuple(reason for reason in _distinct(self._lasting(unit, node)) if reason.kind in _LEAVE_ALONE)
+        return tuple(
+            reason for reason in _distinct(self._direct_reasons(unit, node)) if reason.kind in _UNMANAGED_KINDS
+        )
 
     def _why_leaving(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why a unit is taken from a node where it runs."""
@@ -109,28 +113,28 @@ class Explainer:
             return self.why_not(unit, node)
         text = Phrase(
             "{resource} runs on {nodes} at once, but is allowed on only one node. The cluster leaves it on {node}",
-            resource=shown_name(first),
+            resource=configured_id(first),
             nodes=listed(host.name for host in first.active_on),
             node=target.name,
         )
-        reason = Reason("runs-twice", text, first.element.line, resource=shown_name(first), node=node.name)
+        reason = Reason("runs-twice", text, first.element.line, resource=configured_id(first), node=node.name)
         return (reason, *self.why_not(unit, node))
 
     def _why_unpromoted(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         found: list[Reason] = []
         for inner in (member.inside for member in unit):
-            place = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
-            found += promotion_reasons(self._situation, inner, place, self._explain_all)
+            inner_node = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
+            found += promotion_reasons(self._placement, inner, inner_node, self._explain_all)
         return tuple(_distinct(found))
 
     def _may_run(self, unit: list[Resource], node: Node) -> bool:
-        blocks = self._situation.blocks.starts
+        blocks = self._placement.blocks.starts
         return node.is_available and all(
-            self._situation.score(member, node) >= 0
+            self._placement.score(member, node) >= 0
             and member.managed
             and member not in blocks
             and member.next_role != Role.STOPPED
-            and not any(capacity_reasons(self._situation.moment, member, node))
+            and not any(capacity_reasons(self._placement.moment, member, node))
             for member in unit
         )
 
@@ -138,16 +142,16 @@ class Explainer:
         return all(
             member.assigned_to is node
             and member.next_role != Role.STOPPED
-            and member not in self._situation.blocks.starts
+            and member not in self._placement.blocks.starts
             for member in unit
         )
 
     def why_not(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
-        """Return why a unit may not be on a node, the reason that would still hold without the others first."""
+        """Return why a unit may not run on a node; reasons that are independent of other resources come first."""
         key = unit[0], node.id
-        self._open.append(key)
-        found = list(_distinct([*self._lasting(unit, node), *self._passing(unit, node)]))
-        self._open.pop()
+        self._in_progress.append(key)
+        found = list(_distinct([*self._direct_reasons(unit, node), *self._dependency_reasons(unit, node)]))
+        self._in_progress.pop()
         known = {str(reason.text) for reason in found}
         new = [
             reason
@@ -159,41 +163,43 @@ class Explainer:
     def _why_elsewhere(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why a unit is not on a node on which it may be."""
         first = next((member for member in unit if member.assigned_to is not None), unit[0])
-        chosen, score = first.assigned_to, self._situation.score(first, node)
+        chosen, score = first.assigned_to, self._placement.score(first, node)
         if chosen is not None and chosen is not node and node.is_available and score >= 0:
             limits = [reason for reason in instance_limits(first, node) if reason.kind == "clone-max"]
-            return tuple(_distinct([*limits, *preference_reasons(self._situation, first, chosen, node)]))
+            return tuple(_distinct([*limits, *preference_reasons(self._placement, first, chosen, node)]))
         if -INFINITY < score < 0 and (found := tuple(_distinct(negative_reasons(first, node)))):
             return found
         text = Phrase(
             "The cluster gives {node} the score {score} for {resource}. The reason is not known",
             node=node.name,
             score="-INFINITY" if score <= -INFINITY else str(score),
-            resource=shown_name(first),
+            resource=configured_id(first),
         )
-        return (Reason("unexplained", text, first.element.line, resource=shown_name(first), node=node.name),)
+        return (Reason("unexplained", text, first.element.line, resource=configured_id(first), node=node.name),)
 
-    def _lasting(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
+    def _direct_reasons(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return the reasons that hold whatever other resources do."""
         key = unit[0], node.id
-        if key not in self._known:
-            moment = self._situation.moment
-            found = [reason for member in unit for reason in setting_reasons(moment, member)]
-            found += node_reasons(moment, node)
+        if key not in self._cached_reasons:
+            cluster = self._placement.moment
+            found = [reason for member in unit for reason in setting_reasons(cluster, member)]
+            found += node_reasons(cluster, node)
             found += [
-                reason for member in self._together(unit) for reason in limit_reasons(self._situation, member, node)
+                reason
+                for member in self._with_group_members(unit)
+                for reason in limit_reasons(self._placement, member, node)
             ]
-            self._known[key] = tuple(found)
-        return self._known[key]
+            self._cached_reasons[key] = tuple(found)
+        return self._cached_reasons[key]
 
-    def _passing(self, unit: list[Resource], node: Node) -> Iterator[Reason]:
-        """Yield the reasons that lie in other resources."""
-        blocks, together = self._situation.blocks.starts, self._together(unit)
+    def _dependency_reasons(self, unit: list[Resource], node: Node) -> Iterator[Reason]:
+        """Yield the reasons that are caused by other resources."""
+        blocks, together = self._placement.blocks.starts, self._with_group_members(unit)
         for member in unit:
             if member in blocks and blocks[member].other not in unit:
                 yield waiting_reason(blocks[member], member, self._explain_all)
         for member in together:
-            yield from dependency_reasons(self._situation, member, node, together, self._explain)
+            yield from dependency_reasons(self._placement, member, node, together, self._explain)
         yield from self._with_group(unit[0], node)
 
     def _with_group(self, resource: Resource, node: Node) -> Iterator[Reason]:
@@ -202,7 +208,7 @@ class Explainer:
         if group is None or group.kind != ResourceKind.GROUP or group.children[0] is resource:
             return
         before = group.children[: group.children.index(resource)]
-        blocks = self._situation.blocks.starts
+        blocks = self._placement.blocks.starts
         down = next((member for member in before if member.assigned_to is None or member in blocks), None)
         first = before[0]
         if down is not None and group.ordered:
@@ -210,16 +216,16 @@ class Explainer:
         elif group.colocated and first.assigned_to is not None and first.assigned_to is not node:
             text = Phrase(
                 "{resource} runs with the rest of {group}, which is assigned to {node}",
-                resource=shown_name(resource),
-                group=shown_name(group),
+                resource=configured_id(resource),
+                group=configured_id(group),
                 node=first.assigned_to.name,
             )
-            is_choice = node.is_available and self._situation.score(first, node) >= 0
-            because = tuple(preference_reasons(self._situation, first, first.assigned_to, node)) if is_choice else ()
-            name = shown_name(group)
+            is_choice = node.is_available and self._placement.score(first, node) >= 0
+            because = tuple(preference_reasons(self._placement, first, first.assigned_to, node)) if is_choice else ()
+            name = configured_id(group)
             yield Reason("with-group", text, group.element.line, resource=name, node=node.name, because=because)
 
-    def _together(self, unit: list[Resource]) -> list[Resource]:
+    def _with_group_members(self, unit: list[Resource]) -> list[Resource]:
         """Return a unit, and the other members of its group, which have to run on the same node."""
         parent = unit[0].parent
         if parent is None or parent.kind != ResourceKind.GROUP or not parent.colocated:
@@ -229,23 +235,23 @@ class Explainer:
     def _explain(self, resource: Resource, node: Node) -> tuple[Reason, ...]:
         """Return why another resource is not on a node; nothing for one that is being explained already.
 
-        Of reasons that lie in other resources only the first is followed, so that a chain stays a chain.
+        Only the first dependency is followed, so that the explanation does not branch.
         """
         units = _units(resource)
         unit = next(
             (candidate for candidate in units if all(node in member.nodes() for member in candidate)),
             units[0] if units else None,
         )
-        if unit is None or (unit[0], node.id) in self._open or len(self._open) >= _DEEPEST:
+        if unit is None or (unit[0], node.id) in self._in_progress or len(self._in_progress) >= _MAX_DEPTH:
             return ()
-        self._open.append((unit[0], node.id))
+        self._in_progress.append((unit[0], node.id))
         try:
-            found = self._lasting(unit, node) or tuple(islice(self._passing(unit, node), 1))
+            found = self._direct_reasons(unit, node) or tuple(islice(self._dependency_reasons(unit, node), 1))
             if all(node in member.nodes() for member in unit):
                 return self._why_unpromoted(unit, node)[:1]
             return found or tuple(reason for reason in self._why_elsewhere(unit, node) if reason.kind != "unexplained")
         finally:
-            self._open.pop()
+            self._in_progress.pop()
 
     def _explain_all(self, resource: Resource) -> tuple[Reason, ...]:
         """Return why a resource runs on no node."""
@@ -253,22 +259,22 @@ class Explainer:
         if not units:
             return ()
         first = units[0][0]
-        everywhere = tuple(_distinct(setting_reasons(self._situation.moment, first)))
-        if everywhere or first in self._situation.blocks.starts:
+        everywhere = tuple(_distinct(setting_reasons(self._placement.moment, first)))
+        if everywhere or first in self._placement.blocks.starts:
             key = resource, ""
-            if everywhere or key in self._open or len(self._open) >= _DEEPEST:
+            if everywhere or key in self._in_progress or len(self._in_progress) >= _MAX_DEPTH:
                 return everywhere
-            self._open.append(key)
+            self._in_progress.append(key)
             try:
-                return (waiting_reason(self._situation.blocks.starts[first], first, self._explain_all),)
+                return (waiting_reason(self._placement.blocks.starts[first], first, self._explain_all),)
             finally:
-                self._open.pop()
-        nodes = [node for node in self._situation.moment.nodes if _concerns(units, node)]
+                self._in_progress.pop()
+        nodes = [node for node in self._placement.moment.nodes if _concerns(units, node)]
         return tuple(reason for node in nodes for reason in self._explain(resource, node)[:1])
 
 
 def _concerns(units: list[list[Resource]], node: Node) -> bool:
-    """Return whether a node can matter for a resource: the inside of containers only does for what runs there."""
+    """Return whether a node is relevant to a resource; a bundle node is relevant only to what can run in it."""
     return not node.is_in_bundle or any(
         node in member.active_on or (node.id in member.places and member.places[node.id].score > -INFINITY)
         for unit in units
@@ -277,7 +283,7 @@ def _concerns(units: list[list[Resource]], node: Node) -> bool:
 
 
 def _role(unit: list[Resource]) -> str | None:
-    return _WITH_ROLES.get(max((member.inside.role for member in unit), default=Role.UNKNOWN))
+    return _ROLE_NAMES.get(max((member.inside.role for member in unit), default=Role.UNKNOWN))
 
 
 def _distinct(reasons: Iterable[Reason]) -> Iterator[Reason]:

@@ -1,78 +1,76 @@
-"""Why a resource may not run on one node, by itself: constraints, failures, health, capacity."""
+"""Why a resource may not run on a particular node: location constraints, failures, node health, capacity."""
 
 from collections.abc import Iterator
 
 from ha_report.incident.model.core import OcfRc
-from ha_report.placement.assignment.assign import is_worn_out
-from ha_report.placement.assignment.capacity import colocated, strategy
+from ha_report.placement.assignment.assign import is_banned_by_fail_count
+from ha_report.placement.assignment.capacity import colocated, placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import parameters_on
-from ha_report.placement.cib.rules import Circumstances
+from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import INFINITY, line_of, score_of
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Location, Node, Probes, Resource, ResourceKind, Role, holders
+from ha_report.placement.model import Location, Node, Probes, Resource, ResourceKind, Role, with_ancestors
 from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import (
     Reason,
-    Situation,
+    SchedulerResult,
     ban_reason,
+    configured_id,
     health_reason,
-    shown_name,
     shown_score,
     with_words,
 )
 from ha_report.translation import Phrase
 
 
-def limit_reasons(situation: Situation, resource: Resource, node: Node) -> Iterator[Reason]:
+def limit_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what keeps a resource from a node, whatever the other resources do; the most lasting reason first."""
-    moment = situation.moment
-    yield from _locations(moment, resource, node)
-    yield from _discovery(moment, resource, node)
+    cluster = placement.moment
+    yield from _locations(cluster, resource, node)
+    yield from _discovery(cluster, resource, node)
     yield from _kinds_of_nodes(resource, node)
     if resource.lock_node is not None and resource.lock_node is not node:
-        name, locked = shown_name(resource), resource.lock_node.name
+        name, locked = configured_id(resource), resource.lock_node.name
         text = Phrase(
             "{resource} waits for {node}, which was shut down while it ran there (shutdown-lock)",
             resource=name,
             node=locked,
         )
-        line = line_of(option(moment.options, "shutdown-lock"))
+        line = line_of(option(cluster.options, "shutdown-lock"))
         yield Reason("shutdown-lock", text, line, resource=name, node=locked, name="shutdown-lock")
-    yield from _failures(moment, resource, node)
-    yield from capacity_reasons(moment, resource, node)
+    yield from _failures(cluster, resource, node)
+    yield from capacity_reasons(cluster, resource, node)
 
 
 def locations_of(resource: Resource, node: Node) -> Iterator[tuple[Resource, Location, int]]:
-    """Yield the location constraints that give a resource, or what holds it, a score on a node."""
-    for holder in holders(resource):
-        for location in holder.locations:
-            if node.id in location.scores and location.role in (Role.UNKNOWN, holder.next_role):
-                yield holder, location, location.scores[node.id]
+    """Yield the location constraints that give a resource, or one of its ancestors, a score on a node."""
+    for ancestor in with_ancestors(resource):
+        for location in ancestor.locations:
+            if node.id in location.scores and location.role in (Role.UNKNOWN, ancestor.next_role):
+                yield ancestor, location, location.scores[node.id]
 
 
-def rule_reasons(moment: ClusterModel, location: Location, node: Node) -> tuple[Reason, ...]:
+def rule_reasons(cluster: ClusterModel, location: Location, node: Node) -> tuple[Reason, ...]:
     """Return the conditions that decide the rule of a constraint on a node; none if it has no rule."""
     if location.rule is None:
         return ()
-    parameters = parameters_on(moment, location.resource, node)
-    circumstances = Circumstances(
-        moment.now, node.attributes, parameters, location.resource.meta, groups=location.groups
-    )
-    return tuple(condition_reasons(location.rule, circumstances, node.name))
+    parameters = parameters_on(cluster, location.resource, node)
+    rule_input = RuleInput(cluster.now, node.attributes, parameters, location.resource.meta, groups=location.groups)
+    return tuple(condition_reasons(location.rule, rule_input, node.name))
 
 
-def _locations(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
-    for holder, location, score in locations_of(resource, node):
+def _locations(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+    for ancestor, location, score in locations_of(resource, node):
         if score > -INFINITY:
             continue
-        name = shown_name(holder)
+        name = configured_id(ancestor)
         if location.id == "node-health":
             yield bad_health(node, name)
         else:
             ban = ban_reason(location.id, name, node.name, location.line)
-            yield ban._replace(because=rule_reasons(moment, location, node)) if ban.kind == "location" else ban
+            yield ban._replace(because=rule_reasons(cluster, location, node)) if ban.kind == "location" else ban
 
 
 def bad_health(node: Node, resource: str) -> Reason:
@@ -83,37 +81,37 @@ def bad_health(node: Node, resource: str) -> Reason:
     return health_reason(resource, node.name, name, value, line_of(value))
 
 
-def _discovery(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
-    """Yield that the cluster may not look for a resource on a node, or needs a constraint to use it."""
-    place = resource.places.get(node.id)
-    exclusive = [holder for holder in holders(resource) if holder.exclusive_probes and holder.locations]
-    if exclusive and (place is None or place.probes != Probes.EXCLUSIVE) and not node.is_guest:
+def _discovery(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+    """Yield the reasons that follow from resource-discovery=exclusive and symmetric-cluster=false."""
+    node_score = resource.places.get(node.id)
+    exclusive = [ancestor for ancestor in with_ancestors(resource) if ancestor.exclusive_probes and ancestor.locations]
+    if exclusive and (node_score is None or node_score.probes != Probes.EXCLUSIVE) and not node.is_guest:
         location = next(
             (candidate for candidate in exclusive[0].locations if candidate.probes == Probes.EXCLUSIVE), None
         )
         if location is not None:
             text = Phrase(
                 "{resource} may only run where a constraint has resource-discovery=exclusive, and there is none for {node}",
-                resource=shown_name(exclusive[0]),
+                resource=configured_id(exclusive[0]),
                 node=node.name,
             )
-            yield Reason("discovery", text, location.line, location.id, shown_name(exclusive[0]), node.name)
-    if place is None and not is_on(moment.options, "symmetric-cluster"):
+            yield Reason("discovery", text, location.line, location.id, configured_id(exclusive[0]), node.name)
+    if node_score is None and not is_on(cluster.options, "symmetric-cluster"):
         text = Phrase(
             "Resources may only run where a constraint allows it (symmetric-cluster=false), and none allows {resource} on"
             " {node}",
-            resource=shown_name(resource),
+            resource=configured_id(resource),
             node=node.name,
         )
-        line = line_of(option(moment.options, "symmetric-cluster"))
-        yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_permissions(moment, resource, node)))
+        line = line_of(option(cluster.options, "symmetric-cluster"))
+        yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_permissions(cluster, resource, node)))
 
 
-def _unmet_permissions(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+def _unmet_permissions(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield why the rules that would allow a resource on a node are not met."""
-    for location in (location for holder in holders(resource) for location in holder.locations):
+    for location in (location for ancestor in with_ancestors(resource) for location in ancestor.locations):
         if location.rule and node.id not in location.scores and score_of(location.rule.attrib.get("score")) >= 0:
-            yield from rule_reasons(moment, location, node)
+            yield from rule_reasons(cluster, location, node)
 
 
 def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
@@ -133,7 +131,7 @@ def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
 
 
 _RESULTS: dict[int | None, str] = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc}
-_HERE = {
+_NODE_BAN_TEXTS = {
     "stop-failed": Phrase("{resource} could not be stopped on {node}"),
     "hard-error": Phrase("{resource} failed on {node} with an error that the cluster does not retry there ({result})"),
     "probe-failed": Phrase("The agent of {resource}, or something that it needs, is missing on {node}"),
@@ -141,21 +139,25 @@ _HERE = {
 }
 
 
-def _failures(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
-    name = shown_name(resource)
-    alike = [part for part in resource.top.walk() if shown_name(part) == name] if not resource.unique else [resource]
-    for ban in (ban for instance in alike for ban in instance.bans if ban.node is node and ban.why in _HERE):
+def _failures(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+    name = configured_id(resource)
+    instances = (
+        [part for part in resource.top.walk() if configured_id(part) == name] if not resource.unique else [resource]
+    )
+    for ban in (
+        ban for instance in instances for ban in instance.bans if ban.node is node and ban.why in _NODE_BAN_TEXTS
+    ):
         is_rejected = ban.why == "probe-failed" and ban.rc == OcfRc.INVALID_PARAM  # nothing is missing
         text = with_words(
-            _HERE["hard-error" if is_rejected else ban.why],
+            _NODE_BAN_TEXTS["hard-error" if is_rejected else ban.why],
             resource=name,
             node=node.name,
             result=_RESULTS.get(ban.rc, "unknown error"),
         )
         yield Reason(ban.why, text, ban.line, resource=name, node=node.name)
-    reached = next((instance for instance in alike if is_worn_out(moment, instance, node)), None)
+    reached = next((instance for instance in instances if is_banned_by_fail_count(cluster, instance, node)), None)
     if reached is not None:
-        found = fail_count(moment, reached, node, launched=True)
+        found = fail_count(cluster, reached, node, launched=True)
         words = {"resource": name, "node": node.name, "count": shown_score(found.failures)}
         text = (
             Phrase("{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words)
@@ -170,9 +172,9 @@ def _failures(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[
         yield Reason("fail-count", text, found.line, resource=name, node=node.name)
 
 
-def capacity_reasons(moment: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
-    """Yield that a node has not enough left of what a resource needs."""
-    if strategy(moment) == "default" or resource.assigned_to is node:
+def capacity_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+    """Yield a reason if a node has too little free capacity for a resource and those colocated with it."""
+    if placement_strategy(cluster) == "default" or resource.assigned_to is node:
         return
     need: dict[str, int] = dict(resource.utilization)
     for other in colocated(resource):
@@ -184,7 +186,7 @@ def capacity_reasons(moment: ClusterModel, resource: Resource, node: Node) -> It
                 "{resource} and any resources colocated with it need {amount} of {name}, and the free capacity on"
                 " {node} is {free}",
                 node=node.name,
-                resource=shown_name(resource),
+                resource=configured_id(resource),
                 amount=str(amount),
                 name=key,
                 free=str(max(node.capacity.get(key, 0), 0)),
@@ -194,7 +196,7 @@ def capacity_reasons(moment: ClusterModel, resource: Resource, node: Node) -> It
                 "capacity",
                 text,
                 resource.element.line,
-                resource=shown_name(resource),
+                resource=configured_id(resource),
                 node=node.name,
                 name=key,
                 clause=clause,

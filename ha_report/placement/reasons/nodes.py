@@ -24,10 +24,10 @@ _WHY_LOST = {
 }
 
 
-def node_reasons(moment: ClusterModel, node: Node) -> Iterator[Reason]:
+def node_reasons(cluster: ClusterModel, node: Node) -> Iterator[Reason]:
     """Yield why a node is not available, the most lasting reason first."""
     if node.unclean:
-        yield _lost(moment, node)
+        yield _lost(cluster, node)
     elif not node.online:
         yield _offline(node)
     elif node.shutdown:
@@ -44,9 +44,9 @@ def node_reasons(moment: ClusterModel, node: Node) -> Iterator[Reason]:
         yield Reason("node-maintenance", text, line, node=node.name)
 
 
-def _lost(moment: ClusterModel, node: Node) -> Reason:
+def _lost(cluster: ClusterModel, node: Node) -> Reason:
     why = _WHY_LOST[node.unclean_reason or "never-seen"]
-    if can_fence(moment, node):
+    if can_fence(cluster, node):
         text = Phrase("{node} is lost and has to be fenced: {why}", node=node.name, why=why)
         return Reason("node-lost", text, node.state_line or node.line, node=node.name)
     text = Phrase("{node} is lost, and the cluster cannot fence it: {why}", node=node.name, why=why)

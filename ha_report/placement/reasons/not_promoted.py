@@ -9,64 +9,68 @@ from ha_report.placement.assignment.promotion import promotion_score
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.model import Node, Resource, Role, holders
+from ha_report.placement.model import Node, Resource, Role, with_ancestors
 from ha_report.placement.reasons.dependencies import waiting_reason
 from ha_report.placement.reasons.limits import rule_reasons
-from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
-from ha_report.placement.reasons.settings import holder_of
+from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, shown_score
+from ha_report.placement.reasons.settings import meta_attribute_owner
 from ha_report.translation import Phrase
 
 
 def promotion_reasons(
-    situation: Situation, resource: Resource, node: Node, explain_all: Callable[[Resource], tuple[Reason, ...]]
+    placement: SchedulerResult, resource: Resource, node: Node, explain_all: Callable[[Resource], tuple[Reason, ...]]
 ) -> Iterator[Reason]:
     """Yield why an instance on a node is not promoted, the most lasting reason first."""
-    name, target = shown_name(resource), resource.meta.get("target-role")
+    name, target = configured_id(resource), resource.meta.get("target-role")
     if not resource.top.promotable or resource.next_role == Role.PROMOTED:
         return
     if role_of(target) == Role.UNPROMOTED:
         text = Phrase(
             "{resource} is configured not to be promoted (target-role={role})", resource=name, role=str(target)
         )
-        holder = shown_name(holder_of(resource, "target-role"))
-        yield Reason("not-to-be-promoted", text, line_of(target), resource=holder, name="target-role")
-    banned = list(_banned(situation, resource, node))
+        ancestor = configured_id(meta_attribute_owner(resource, "target-role"))
+        yield Reason("not-to-be-promoted", text, line_of(target), resource=ancestor, name="target-role")
+    banned = list(_banned(placement, resource, node))
     yield from banned
-    if resource in situation.blocks.promotions:
-        yield waiting_reason(situation.blocks.promotions[resource], resource, explain_all)
+    if resource in placement.blocks.promotions:
+        yield waiting_reason(placement.blocks.promotions[resource], resource, explain_all)
     if not banned:  # a ban takes the score away, too
         yield from _by_score(resource, node)
 
 
-def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Reason]:
-    for holder in holders(resource):
-        for location in holder.locations:
+def _banned(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
+    for ancestor in with_ancestors(resource):
+        for location in ancestor.locations:
             if location.role == Role.PROMOTED and location.scores.get(node.id, 0) <= -INFINITY:
                 text = Phrase(
                     "The constraint {id} forbids promoting {resource} on {node}",
                     id=location.id,
-                    resource=shown_name(holder),
+                    resource=configured_id(ancestor),
                     node=node.name,
                 )
                 clause = Phrase("{id} forbids promotion on {node}", id=location.id, node=node.name)
                 is_generated = location.id.startswith(LEFT_BY_MOVES) or location.id.startswith(BY_DRBD)
-                because = () if is_generated else rule_reasons(situation.moment, location, node)
-                ban = Reason("promotion-ban", text, location.line, location.id, shown_name(holder), node.name)
+                because = () if is_generated else rule_reasons(placement.moment, location, node)
+                ban = Reason("promotion-ban", text, location.line, location.id, configured_id(ancestor), node.name)
                 yield ban._replace(because=because, clause=clause)
-        for ticket in holder.tickets:
-            if ticket.role == Role.PROMOTED and not has_ticket(situation.moment, ticket.ticket):
+        for ticket in ancestor.tickets:
+            if ticket.role == Role.PROMOTED and not has_ticket(placement.moment, ticket.ticket):
                 text = Phrase(
                     "{resource} needs the ticket {ticket} to be promoted, and it is not active at this site",
-                    resource=shown_name(holder),
+                    resource=configured_id(ancestor),
                     ticket=ticket.ticket,
                 )
-                yield Reason("ticket", text, ticket.line, ticket.id, shown_name(holder), name=ticket.ticket)
+                yield Reason("ticket", text, ticket.line, ticket.id, configured_id(ancestor), name=ticket.ticket)
 
 
 def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
-    name, clone = shown_name(resource), resource.top
-    same = [part for part in clone.walk() if not part.children and base_name(part.id) == base_name(resource.id)]
-    promoted = [each.assigned_to.name for each in same if each.next_role == Role.PROMOTED and each.assigned_to]
+    name, clone = configured_id(resource), resource.top
+    instances = [part for part in clone.walk() if not part.children and base_name(part.id) == base_name(resource.id)]
+    promoted = [
+        instance.assigned_to.name
+        for instance in instances
+        if instance.next_role == Role.PROMOTED and instance.assigned_to
+    ]
     score = promotion_score(resource, node)
     if score is not None and score < 0:
         text = Phrase(

@@ -1,4 +1,4 @@
-"""The scheduler's reasons where there is no whole CIB, but a pasted status and configuration."""
+"""Derives the scheduler's reasons from a pasted status and configuration, when there is no complete CIB."""
 
 from collections.abc import Iterator
 
@@ -19,8 +19,8 @@ from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.placement.cib.elements import Implied
-from ha_report.placement.cib.rules import Circumstances, is_met
+from ha_report.placement.cib.elements import ImplicitElement
+from ha_report.placement.cib.rules import RuleInput, is_met
 from ha_report.placement.cib.values import INFINITY, score_of
 from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
@@ -31,11 +31,11 @@ _EXPRESSION = when_used(
     r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"
     r"(?:(?P<type>integer|number|string|version)[: ]\s*)?'?(?P<value>[\w.-]+)"
 )
-_ALL = when_used(r"\band\b|boolean-op=and")
+_AND_OPERATOR = when_used(r"\band\b|boolean-op=and")
 
 
 def not_listed(incident: Incident) -> list[str]:
-    """Return the resources that constraints ban from all nodes, and that a status of only the active ones leaves out."""
+    """Return the resources that are banned from all nodes and missing from a status that hides inactive resources."""
     if hidden_resources(incident) is None:
         return []
     shown = {base_name(name) for state in incident.resources for name in (state.id, state.parent) if name}
@@ -60,16 +60,16 @@ def _reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     properties = properties_of(incident)
     if properties.get("node-health-strategy", "none" if properties else None) != "none":
         for attribute, line in _red_health(incident, node):
-            yield _at(health_reason(name, node, attribute, "red", None), line)
+            yield _with_source(health_reason(name, node, attribute, "red", None), line)
     if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(incident, "location"):
         text = Phrase(
             "In such a cluster, a resource runs only on nodes that a location constraint gives a score of 0 or more"
         )
-        yield _at(Reason("opt-in", text), property_source(incident, "symmetric-cluster"))
+        yield _with_source(Reason("opt-in", text), property_source(incident, "symmetric-cluster"))
 
 
-def _at(reason: Reason, place: Source | Evidence | None) -> Reason:
-    return reason._replace(file=place.file, line=place.line) if place else reason
+def _with_source(reason: Reason, source: Source | Evidence | None) -> Reason:
+    return reason._replace(file=source.file, line=source.line) if source else reason
 
 
 def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
@@ -77,31 +77,31 @@ def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     names = holder_names(incident, name)
     for ban in constraints_on(incident, name, "location"):
         if ban.score in MINUS_INFINITY and not is_of_promotion(ban) and _applies(incident, ban, node):
-            holder = next(resource for resource in ban.resources if resource in names)
-            conditions = condition_reasons(_rule_of(ban), _circumstances(incident, node), node)
+            ancestor = next(resource for resource in ban.resources if resource in names)
+            conditions = condition_reasons(_rule_of(ban), _rule_input(incident, node), node)
             because = tuple(_with_shown_value(incident, condition) for condition in conditions if ban.node is None)
-            yield _at(ban_reason(ban.id, holder, node, None), ban.source)._replace(because=because)
+            yield _with_source(ban_reason(ban.id, ancestor, node, None), ban.source)._replace(because=because)
 
 
 def _with_shown_value(incident: Incident, condition: Reason) -> Reason:
     lines = line_of(incident, condition.name or "", f": {condition.value}")
-    return _at(condition._replace(line=None), next(iter(lines), None))
+    return _with_source(condition._replace(line=None), next(iter(lines), None))
 
 
-def _circumstances(incident: Incident, node: str) -> Circumstances:
+def _rule_input(incident: Incident, node: str) -> RuleInput:
     """Return what a rule sees on a node; no status lists the built-in attributes."""
-    is_guest = any(each.name == node and "guest" in each.roles for each in incident.nodes)
+    is_guest = any(entry.name == node and "guest" in entry.roles for entry in incident.nodes)
     kind = "container" if is_guest else "remote" if node in remote_nodes(incident) else "cluster"
     built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == incident.cluster.dc).lower()}
-    return Circumstances(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
+    return RuleInput(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
 
 
 def _applies(incident: Incident, constraint: Constraint, node: str) -> bool:
-    """Say whether a constraint names a node, or its rule is met there; a status need not list the attributes."""
+    """Return whether a constraint names a node, or its rule is met there; a status need not list the attributes."""
     if constraint.node is not None or not incident.attributes:
         return constraint.node == node
     rule = _rule_of(constraint)
-    return bool(rule.children) and is_met(rule, _circumstances(incident, node))
+    return bool(rule.children) and is_met(rule, _rule_input(incident, node))
 
 
 def _rule_of(constraint: Constraint) -> Element:
@@ -110,9 +110,9 @@ def _rule_of(constraint: Constraint) -> Element:
     for found in _EXPRESSION.finditer(constraint.text):
         comparison = {key: value for key, value in found.groupdict().items() if value}
         test = {"attribute": found["name"], "operation": found["test"]}
-        expressions.append(Implied("expression", test if found["test"] else comparison, constraint.source.line))
-    operator = "and" if _ALL.search(constraint.text) else "or"
-    return Implied("rule", {"boolean-op": operator}, constraint.source.line, expressions)
+        expressions.append(ImplicitElement("expression", test if found["test"] else comparison, constraint.source.line))
+    operator = "and" if _AND_OPERATOR.search(constraint.text) else "or"
+    return ImplicitElement("rule", {"boolean-op": operator}, constraint.source.line, expressions)
 
 
 @per_incident
@@ -126,7 +126,9 @@ def _fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]
 
 def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     for count in (
-        each for holder in holder_names(incident, name) for each in _fail_counts_of(incident).get((holder, node), ())
+        entry
+        for ancestor in holder_names(incident, name)
+        for entry in _fail_counts_of(incident).get((ancestor, node), ())
     ):
         is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
         if is_reached:
@@ -135,7 +137,7 @@ def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
                 "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
             )
             line = next(iter(line_of(incident, name, "fail-count")), None)
-            yield _at(Reason("fail-count", text, resource=name, node=node), line)
+            yield _with_source(Reason("fail-count", text, resource=name, node=node), line)
 
 
 @per_incident

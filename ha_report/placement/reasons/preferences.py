@@ -6,35 +6,35 @@ from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Colocation, Location, Node, Resource, ResourceKind
 from ha_report.placement.reasons.limits import bad_health, locations_of
-from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
+from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, shown_score
 from ha_report.translation import Phrase
 
 
-def preference_reasons(situation: Situation, resource: Resource, chosen: Node, node: Node) -> Iterator[Reason]:
-    """Yield what speaks for the chosen node, or against the other one; the strongest first."""
-    here, there = situation.score(resource, node), situation.score(resource, chosen)
+def preference_reasons(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Iterator[Reason]:
+    """Yield why `chosen` was preferred to `node`, the largest score first."""
+    node_total, chosen_total = placement.score(resource, node), placement.score(resource, chosen)
     found = [*_stickiness(resource, chosen), *_locations(resource, chosen, node), *_colocations(resource, chosen)]
     found.sort(key=lambda pair: -abs(pair[0]))
-    if there > here and found:
+    if chosen_total > node_total and found:
         yield from (reason for _, reason in found)
-    elif there > here:
+    elif chosen_total > node_total:
         text = Phrase(
             "{chosen} has the higher score for {resource}: {there}, and {node} has {here}. The reason is not known",
             chosen=chosen.name,
-            resource=shown_name(resource),
-            there=shown_score(there),
+            resource=configured_id(resource),
+            there=shown_score(chosen_total),
             node=node.name,
-            here=shown_score(here),
+            here=shown_score(node_total),
         )
-        yield Reason("score", text, resource.element.line, resource=shown_name(resource), node=chosen.name)
+        yield Reason("score", text, resource.element.line, resource=configured_id(resource), node=chosen.name)
     else:
-        yield _tie(situation, resource, chosen, node)
+        yield _tie(placement, resource, chosen, node)
 
 
-def _tie(situation: Situation, resource: Resource, chosen: Node, node: Node) -> Reason:
+def _tie(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Reason:
     """Return what decided between two nodes with the same score."""
-    loads = situation.assigner.loads.get(resource, {})
-    words = {"resource": shown_name(resource), "chosen": chosen.name, "node": node.name}
+    loads = placement.assigner.loads.get(resource, {})
+    words = {"resource": configured_id(resource), "chosen": chosen.name, "node": node.name}
     if loads.get(chosen.id, 0) < loads.get(node.id, 0):
         text = Phrase(
             "Both nodes have the same score for {resource}. {chosen} had fewer resources than {node}", **words
@@ -50,18 +50,18 @@ def _tie(situation: Situation, resource: Resource, chosen: Node, node: Node) -> 
 
 def negative_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what gives a node a negative score, which keeps a resource away without a ban."""
-    for holder, location, score in locations_of(resource, node):
+    for ancestor, location, score in locations_of(resource, node):
         if score < 0:
-            yield _speaks_against(location, holder, node, score)
+            yield _negative_location_reason(location, ancestor, node, score)
     for colocation, other in _colocated(resource):
         if colocation.score < 0 and node in other.nodes():
             text = Phrase(
                 "{resource} avoids the node of {other} (score {score})",
-                resource=shown_name(resource),
-                other=shown_name(other),
+                resource=configured_id(resource),
+                other=configured_id(other),
                 score=shown_score(colocation.score),
             )
-            yield Reason("apart", text, colocation.line, colocation.id, shown_name(other), node.name)
+            yield Reason("apart", text, colocation.line, colocation.id, configured_id(other), node.name)
 
 
 def _colocated(resource: Resource) -> list[tuple[Colocation, Resource]]:
@@ -71,50 +71,50 @@ def _colocated(resource: Resource) -> list[tuple[Colocation, Resource]]:
     ]
 
 
-def _speaks_against(location: Location, holder: Resource, node: Node, score: int) -> Reason:
+def _negative_location_reason(location: Location, ancestor: Resource, node: Node, score: int) -> Reason:
     if location.id == "node-health":
-        return bad_health(node, shown_name(holder))
+        return bad_health(node, configured_id(ancestor))
     text = Phrase(
         "The constraint {id} counts against {node} for {resource} (score {score})",
         id=location.id,
         node=node.name,
-        resource=shown_name(holder),
+        resource=configured_id(ancestor),
         score=shown_score(score),
     )
-    return Reason("avoids", text, location.line, location.id, shown_name(holder), node.name)
+    return Reason("avoids", text, location.line, location.id, configured_id(ancestor), node.name)
 
 
 def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
     if resource.active_on == [chosen] and resource.stickiness > 0 and resource.managed:
         text = Phrase(
             "{resource} runs on {chosen}, and its resource-stickiness of {score} keeps it there",
-            resource=shown_name(resource),
+            resource=configured_id(resource),
             chosen=chosen.name,
             score=shown_score(resource.stickiness),
         )
         line = line_of(resource.meta.get("resource-stickiness"))
-        yield resource.stickiness, Reason("stickiness", text, line, resource=shown_name(resource), node=chosen.name)
+        yield resource.stickiness, Reason("stickiness", text, line, resource=configured_id(resource), node=chosen.name)
 
 
 def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[int, Reason]]:
     group = resource.parent
     members = group.children if group is not None and group.kind == ResourceKind.GROUP else [resource]
     for member in members:
-        for holder, location, score in locations_of(member, chosen):
+        for ancestor, location, score in locations_of(member, chosen):
             other = location.scores.get(node.id, 0)
-            if score > other and holder in (member, *([group] if member is members[0] and group is not None else [])):
+            if score > other and ancestor in (member, *([group] if member is members[0] and group is not None else [])):
                 text = Phrase(
                     "The constraint {id} prefers {chosen} for {resource} (score {score})",
                     id=location.id,
                     chosen=chosen.name,
-                    resource=shown_name(holder),
+                    resource=configured_id(ancestor),
                     score=shown_score(score),
                 )
-                reason = Reason("prefers", text, location.line, location.id, shown_name(holder), chosen.name)
+                reason = Reason("prefers", text, location.line, location.id, configured_id(ancestor), chosen.name)
                 yield score - other, reason
-        for holder, location, score in locations_of(member, node):
+        for ancestor, location, score in locations_of(member, node):
             if score < 0 and chosen.id not in location.scores:
-                yield -score, _speaks_against(location, holder, node, score)
+                yield -score, _negative_location_reason(location, ancestor, node, score)
 
 
 def _colocations(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
@@ -122,8 +122,11 @@ def _colocations(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason
         if 0 < colocation.score < INFINITY and chosen in other.nodes():
             text = Phrase(
                 "{resource} prefers the node of {other} (score {score})",
-                resource=shown_name(resource),
-                other=shown_name(other),
+                resource=configured_id(resource),
+                other=configured_id(other),
                 score=shown_score(colocation.score),
             )
-            yield colocation.score, Reason("near", text, colocation.line, colocation.id, shown_name(other), chosen.name)
+            yield (
+                colocation.score,
+                Reason("near", text, colocation.line, colocation.id, configured_id(other), chosen.name),
+            )

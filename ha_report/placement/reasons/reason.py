@@ -1,4 +1,4 @@
-"""A reason, and the answer for one resource and one node."""
+"""The data types that explain a placement, and functions to build and walk chains of reasons."""
 
 from __future__ import annotations
 
@@ -38,10 +38,10 @@ class Reason(NamedTuple):
     node: str | None = None
     name: str | None = None  # of the option, attribute or ticket
     because: tuple[Reason, ...] = ()  # why this reason holds
-    file: str | None = None  # that has the line, if it is not the CIB
+    file: str | None = None  # the file of `line`, if it is not the CIB
     value: str | None = None  # of the attribute
     clause: str | None = None  # the same in fewer words, for the end of a headline
-    steps: tuple[str, ...] = ()  # against it, in place of those against the reasons that follow from it
+    steps: tuple[str, ...] = ()  # its remedy, which replaces those of the reasons that it causes
 
 
 class PlacementAnswer(NamedTuple):
@@ -55,8 +55,8 @@ class PlacementAnswer(NamedTuple):
     reasons: tuple[Reason, ...]  # the first one would still hold without the others
 
 
-class Situation(NamedTuple):
-    """A moment as the scheduler decided it."""
+class SchedulerResult(NamedTuple):
+    """A cluster after the scheduler has assigned its resources."""
 
     moment: ClusterModel
     assigner: Assigner
@@ -64,12 +64,12 @@ class Situation(NamedTuple):
 
     def score(self, resource: Resource, node: Node) -> int:
         """Return the score of a node for a primitive when the scheduler decided."""
-        place = resource.places.get(node.id)
-        return self.assigner.scores.get((resource, node.id), place.score if place is not None else -INFINITY)
+        node_score = resource.places.get(node.id)
+        return self.assigner.scores.get((resource, node.id), node_score.score if node_score is not None else -INFINITY)
 
 
 def links_of(reason: Reason) -> Iterator[Reason]:
-    """Yield a reason and all that lie behind it, each before its causes."""
+    """Yield a reason and, recursively, its causes."""
     yield reason
     for cause in reason.because:
         yield from links_of(cause)
@@ -81,7 +81,7 @@ def roots_of_reason(reason: Reason) -> Iterator[Reason]:
 
 
 def without_dependencies(reason: Reason) -> Iterator[Reason]:
-    """Yield the scheduler's reasons behind the resources that another one waits for; a rule keeps its conditions."""
+    """Follow dependencies on other resources and yield the underlying reasons; rule conditions are not expanded."""
     if not reason.because or reason.kind in ("location", "promotion-ban", "opt-in"):
         yield reason
     else:
@@ -112,16 +112,18 @@ def health_reason(resource: str, node: str, attribute: str | None, value: str | 
     )
 
 
-def shown_name(resource: Resource) -> str:
-    """Return the id as it is configured, without the number of an instance that is like the others."""
+def configured_id(resource: Resource) -> str:
+    """Return a resource's id, without the instance number if it belongs to an anonymous clone."""
     return resource.id if resource.unique else resource.element.attrib["id"]
 
 
 def shown_score(score: int) -> str:
     """Return a score as a CIB writes it."""
-    return "INFINITY" if score >= INFINITY else "-INFINITY" if score <= -INFINITY else str(score)
+    if score >= INFINITY:
+        return "INFINITY"
+    return "-INFINITY" if score <= -INFINITY else str(score)
 
 
 def with_words(text: Phrase, **words: str) -> Phrase:
-    """Return a phrase of a table with its words filled in."""
+    """Return a template phrase with its placeholders filled in."""
     return Phrase(text.template or str(text), **words)

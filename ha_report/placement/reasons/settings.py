@@ -1,4 +1,4 @@
-"""Why a resource runs nowhere, whatever the node: it is disabled, not managed, or the whole cluster holds it back."""
+"""Why a resource runs on no node: it is disabled, unmanaged or blocked, lacks a ticket, or a cluster option stops it."""
 
 from collections.abc import Iterator
 
@@ -7,80 +7,82 @@ from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import is_true, line_of
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Ban, Resource, ResourceKind, Role, holders
-from ha_report.placement.reasons.reason import Reason, shown_name, with_words
+from ha_report.placement.model import Ban, Resource, ResourceKind, Role, with_ancestors
+from ha_report.placement.reasons.reason import Reason, configured_id, with_words
 from ha_report.translation import Phrase
 
 
-def setting_reasons(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
+def setting_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
     """Yield why a resource is not started on any node, the most lasting reason first."""
     if resource.removed:
         text = Phrase("{resource} is no longer configured", resource=resource.id)
         yield Reason("removed", text, resource.element.line, resource=resource.id)
         return
     yield from _disabled(resource)
-    yield from _cluster_wide(moment)
-    yield from _unmanaged(moment, resource)
-    yield from _tickets(moment, resource)
+    yield from _cluster_wide(cluster)
+    yield from _unmanaged(cluster, resource)
+    yield from _tickets(cluster, resource)
     yield from _blocked(resource)
 
 
-def holder_of(resource: Resource, name: str) -> Resource:
-    """Return the resource, or the group or clone around it, whose setting counts."""
-    lines = ((holder, line_of(holder.meta.get(name))) for holder in holders(resource))
-    same = [holder for holder, line in lines if line is not None and line == line_of(resource.meta.get(name))]
-    return same[-1] if same else resource
+def meta_attribute_owner(resource: Resource, name: str) -> Resource:
+    """Return the resource, or its group or clone, on which the meta attribute `name` is set."""
+    lines = ((ancestor, line_of(ancestor.meta.get(name))) for ancestor in with_ancestors(resource))
+    inheriting = [ancestor for ancestor, line in lines if line is not None and line == line_of(resource.meta.get(name))]
+    return inheriting[-1] if inheriting else resource
 
 
 def _disabled(resource: Resource) -> Iterator[Reason]:
     value = resource.meta.get("target-role")
     if role_of(value) == Role.STOPPED:
-        name = shown_name(holder_of(resource, "target-role"))
+        name = configured_id(meta_attribute_owner(resource, "target-role"))
         text = Phrase("{resource} is disabled (target-role=Stopped)", resource=name)
         yield Reason("disabled", text, line_of(value), resource=name)
 
 
-def _cluster_wide(moment: ClusterModel) -> Iterator[Reason]:
-    options = moment.options
+def _cluster_wide(cluster: ClusterModel) -> Iterator[Reason]:
+    options = cluster.options
     if is_on(options, "stop-all-resources"):
         text = Phrase("The cluster stops all resources (stop-all-resources=true)")
         yield Reason("stop-all", text, line_of(option(options, "stop-all-resources")), name="stop-all-resources")
     if is_on(options, "maintenance-mode"):
         text = Phrase("The whole cluster is in maintenance mode: it starts and stops nothing")
         yield Reason("maintenance-mode", text, line_of(option(options, "maintenance-mode")), name="maintenance-mode")
-    if is_on(options, "fencing-enabled") and not moment.has_fencing:
+    if is_on(options, "fencing-enabled") and not cluster.has_fencing:
         text = Phrase("Fencing is turned on, but there is no fence device. The cluster then starts nothing")
         yield Reason("no-fence-device", text, line_of(option(options, "fencing-enabled")))
 
 
-def _unmanaged(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
+def _unmanaged(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
     meta = resource.meta
-    if is_on(moment.options, "maintenance-mode"):
+    if is_on(cluster.options, "maintenance-mode"):
         return
     if is_true(meta.get("maintenance")):
-        name = shown_name(holder_of(resource, "maintenance"))
+        name = configured_id(meta_attribute_owner(resource, "maintenance"))
         text = Phrase("{resource} is in maintenance: the cluster neither starts nor stops it", resource=name)
         yield Reason("resource-maintenance", text, line_of(meta.get("maintenance")), resource=name, name="maintenance")
     elif "is-managed" in meta and meta["is-managed"].lower() != "default" and not is_true(meta["is-managed"]):
-        name = shown_name(holder_of(resource, "is-managed"))
+        name = configured_id(meta_attribute_owner(resource, "is-managed"))
         text = Phrase("{resource} is not managed: the cluster neither starts nor stops it", resource=name)
         yield Reason("unmanaged", text, line_of(meta.get("is-managed")), resource=name, name="is-managed")
 
 
-def _tickets(moment: ClusterModel, resource: Resource) -> Iterator[Reason]:
-    for holder in holders(resource):
-        for constraint in holder.tickets:
+def _tickets(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
+    for ancestor in with_ancestors(resource):
+        for constraint in ancestor.tickets:
             is_for_all = constraint.role != Role.PROMOTED or constraint.loss_policy == "stop"
-            if is_for_all and not has_ticket(moment, constraint.ticket):
+            if is_for_all and not has_ticket(cluster, constraint.ticket):
                 text = Phrase(
                     "{resource} needs the ticket {ticket}, which is not active at this site",
-                    resource=shown_name(holder),
+                    resource=configured_id(ancestor),
                     ticket=constraint.ticket,
                 )
-                yield Reason("ticket", text, constraint.line, constraint.id, shown_name(holder), name=constraint.ticket)
+                yield Reason(
+                    "ticket", text, constraint.line, constraint.id, configured_id(ancestor), name=constraint.ticket
+                )
 
 
-_EVERYWHERE = {
+_CLUSTER_BAN_TEXTS = {
     "fatal-error": Phrase("{resource} reported a configuration error, so the cluster does not start it on any node"),
     "stopped-after-failure": Phrase(
         "{resource} failed, and is configured to stay stopped after a failure (on-fail=stop)"
@@ -97,8 +99,8 @@ _EVERYWHERE = {
 
 def _blocked(resource: Resource) -> Iterator[Reason]:
     """Yield the failures that keep a resource from all nodes."""
-    name, first = shown_name(resource), dict[str, Ban]()
+    name, first = configured_id(resource), dict[str, Ban]()
     instances = resource.top.walk() if resource.top.kind == ResourceKind.CLONE and not resource.unique else [resource]
-    for ban in (ban for instance in instances if shown_name(instance) == name for ban in instance.bans):
-        if ban.why in _EVERYWHERE and first.setdefault(ban.why, ban) is ban:
-            yield Reason(ban.why, with_words(_EVERYWHERE[ban.why], resource=name), ban.line, resource=name)
+    for ban in (ban for instance in instances if configured_id(instance) == name for ban in instance.bans):
+        if ban.why in _CLUSTER_BAN_TEXTS and first.setdefault(ban.why, ban) is ban:
+            yield Reason(ban.why, with_words(_CLUSTER_BAN_TEXTS[ban.why], resource=name), ban.line, resource=name)

@@ -8,10 +8,10 @@ from reports.content.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
     TimedLine,
-    around,
-    closest,
     context_line,
-    nearest,
+    nearest_by_line,
+    nearest_by_time,
+    range_around,
 )
 from reports.content.report_data import ContextLine
 from tests.reports.incidents import BEGIN_US, START, event, incident
@@ -36,12 +36,12 @@ def timed(second=0, node="node01", line=1, *, quoted=False):
 
 @pytest.mark.parametrize(("line", "first"), [(1, 1), (100, 100 - CONTEXT_LINES)])
 def test_the_surroundings_of_a_line_do_not_begin_before_the_file(line, first):
-    assert around(Evidence("messages", line, "x")) == ("messages", first, line + CONTEXT_LINES)
+    assert range_around(Evidence("messages", line, "x")) == ("messages", first, line + CONTEXT_LINES)
 
 
 @pytest.mark.parametrize(("line", "expected"), [(1, 10), (12, 10), (18, 20), (99, 20)])
 def test_the_nearest_known_line_may_be_above_or_below(line, expected):
-    assert nearest([START._replace(line=10), START._replace(line=20)], line).line == expected
+    assert nearest_by_line([START._replace(line=10), START._replace(line=20)], line).line == expected
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_the_nearest_known_line_may_be_above_or_below(line, expected):
 )
 def test_of_another_node_the_three_closest_lines_within_a_second_are_shown(seconds, expected):
     known = [START._replace(line=line, time_us=round(second * SECOND)) for line, second in enumerate(seconds, 1)]
-    assert [line.line for line in closest(known, 10 * SECOND)] == expected
+    assert [line.line for line in nearest_by_time(known, 10 * SECOND)] == expected
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from reports.content.event_importance import event_table
-from reports.content.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, key_steps, shortened_story
+from reports.content.excerpts import MAX_REPEATS, MOST_SHOWN, excerpt_of, key_steps, shortened_story
 from reports.content.report_data import StoryStep
 from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
@@ -27,7 +27,7 @@ def test_what_is_shown_stands_in_order_of_time():
 
 def test_a_failure_that_repeats_is_told_a_few_times_and_listed_every_time():
     chosen = excerpt_of(event_table(repeating().event_rows, repeating().failed_operations))
-    assert (len(chosen.key), len(chosen.shown)) == (MOST_OF_A_KIND, 334)
+    assert (len(chosen.key), len(chosen.shown)) == (MAX_REPEATS, 334)
 
 
 def test_routine_is_not_among_what_matters():

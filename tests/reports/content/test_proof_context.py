@@ -117,7 +117,7 @@ def test_compressed_logs_are_quoted_as_plain_ones_are(logs, tmp_path):
 @pytest.mark.parametrize(("passed", "lines"), [([(800 * 50, 800)], 7), ([], 0)])
 def test_a_budget_is_spent_on_what_must_be_read_alone(tmp_path, monkeypatch, passed, lines):
     """Of a log of 900 lines a tenth may be read: enough where reading may begin at line 801."""
-    monkeypatch.setattr(context_lines, "MOST_SCANNED", 90 * 50)
+    monkeypatch.setattr(context_lines, "MAX_SCANNED_BYTES", 90 * 50)
     logs = [f"Nov 23 02:{number // 60:02}:{number % 60:02} node01 crmd: {number}".ljust(49) for number in range(900)]
     (tmp_path / "log").write_text("\n".join(logs) + "\n")
     proof = (Evidence("log", 850, logs[849]),)

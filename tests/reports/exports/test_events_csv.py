@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.model.core import Event
 from reports.content.event_importance import by_column
-from reports.exports.events_csv import guarded, render
+from reports.exports.events_csv import formula_safe, render
 from tests.reports.incidents import START, event, hostile
 
 
@@ -38,7 +38,7 @@ def test_what_parts_cells_may_stand_in_one(text):
 
 @pytest.mark.parametrize("text", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r\n=1", " =1", "＝1+1"])
 def test_no_cell_is_a_formula(text):
-    assert guarded(text).startswith("'")
+    assert formula_safe(text).startswith("'")
 
 
 def test_no_hostile_cell_is_a_formula_or_a_second_line():
@@ -55,4 +55,4 @@ def test_without_events_there_is_still_a_header():
 
 @pytest.mark.parametrize("text", ["x;=HYPERLINK(A1);y", 'x; "=1+1"', "x\t@SUM(1)", "a;b;-1+1"])
 def test_text_behind_a_semicolon_is_no_formula_where_semicolons_separate_cells(text):
-    assert not any(re.match(r'[\s"]*[=+\-@]', cell) for cell in re.split("[;\t]", guarded(text)))
+    assert not any(re.match(r'[\s"]*[=+\-@]', cell) for cell in re.split("[;\t]", formula_safe(text)))

@@ -10,7 +10,7 @@ from ha_report.incident.model.core import Evidence
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
 from reports.markdown.escaping import code, code_in_cell, escaped, row
-from reports.markdown.ticket import LONGEST, finding_lines, render
+from reports.markdown.ticket import MAX_BYTES, finding_lines, render
 from reports.text.language import ENGLISH
 from tests.reports.incidents import NO_ROUTE, VERSION, hostile, hostile_finding, large_cluster, log, nic_none, repeating
 
@@ -180,6 +180,6 @@ def test_the_text_is_short_enough_for_a_ticket(length):
         large_cluster()[0], [long, *[long._replace(title=str(number)) for number in range(30)]], version=VERSION
     )
     text = render(report)
-    assert 20_000 < len(text) < LONGEST == 60_000
+    assert 20_000 < len(text) < MAX_BYTES == 60_000
     assert "are in report.json" in text
     assert outside_fences(text).count("<details>") == outside_fences(text).count("</details>") > 2

@@ -11,7 +11,7 @@ from ha_report.incident.results.finding import Claim, Depth
 from ha_report.translation import Phrase
 from reports.content.build_report import build_report
 from reports.summary.healthy_headline import counted_failures, coverage
-from reports.summary.state_lines import answer_of
+from reports.summary.state_lines import state_lines_of
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
@@ -22,7 +22,7 @@ WARNING = of_rule(NO_ROUTE, "clock-skew", severity="warning", resource=None, nod
 
 
 def answer(**changes):
-    return answer_of(incident([]), CALM._replace(**changes), has_failures=False)
+    return state_lines_of(incident([]), CALM._replace(**changes), has_failures=False)
 
 
 def shown(resources=(WEB,), **states):

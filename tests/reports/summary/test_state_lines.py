@@ -14,7 +14,7 @@ from ha_report.incident.wording.times import duration_text
 from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
-from reports.summary.state_lines import answer_of
+from reports.summary.state_lines import state_lines_of
 from reports.terminal import full_view
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, incident, log, nic_none
 
@@ -35,7 +35,7 @@ SPLIT = Members(2, 2, sides=(("node01",), ("node02",)))
 def shown(has_failures=False, **changes):
     return [
         part.whole
-        for part in answer_of(
+        for part in state_lines_of(
             incident([]),
             CALM._replace(**changes),
             has_failures=has_failures,
@@ -154,7 +154,7 @@ def test_the_header_counts_a_clone_once_as_the_answer_does():
 def test_each_text_can_be_found_by_the_translators():
     calls = [
         node
-        for node in ast.walk(ast.parse(inspect.getsource(inspect.getmodule(answer_of))))
+        for node in ast.walk(ast.parse(inspect.getsource(inspect.getmodule(state_lines_of))))
         if isinstance(node, ast.Call)
     ]
     phrases = [call for call in calls if getattr(call.func, "id", "") == "Phrase"]

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from reports.terminal.style import NOT_FIRST, columns, padded, wrapped
+from reports.terminal.style import NEVER_STARTS_LINE, columns, padded, wrapped
 
 TEXT = (
     "node02 で r_ip を起動できませんでした: node02 に 192.168.200.0/24 のインターフェースがありません (nic も未設定)。"
@@ -31,7 +31,9 @@ def test_words_and_addresses_stay_whole():
 def test_no_line_begins_with_what_may_not(text):
     lines = wrapped(text, 20, "", "")
     assert not [
-        line for line in lines[1:] if line[0] in NOT_FIRST and text.lstrip()[:1] not in NOT_FIRST and " " not in text
+        line
+        for line in lines[1:]
+        if line[0] in NEVER_STARTS_LINE and text.lstrip()[:1] not in NEVER_STARTS_LINE and " " not in text
     ]
     assert "".join("".join(lines).split()) == "".join(text.split())
 

@@ -10,7 +10,7 @@ from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.timeline import density as density_module
 from reports.timeline.density import BINS, FEW_LOGS, density_of
-from reports.timeline.layout import ERRORS, GAP, TimelineLayout
+from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
 from tests.reports.incidents import BEGIN, BEGIN_US, VERSION, event, incident, nic_none
 
 SECOND = 1_000_000
@@ -93,8 +93,8 @@ def test_errors_stand_above_the_lines_and_have_a_scale_of_their_own():
     level = strip(made, [True])[0]
     layout = TimelineLayout(build_report(nic_none(), [], version=VERSION).timeline, lambda _: None)
     assert level.counts == ((2, 900, 1),)
-    assert layout.path(level, errors=False) == f"M2 100v-{100 - ERRORS - GAP}h1v{100 - ERRORS - GAP}z"
-    assert layout.path(level, errors=True) == f"M2 {ERRORS}v-{ERRORS}h1v{ERRORS}z"
+    assert layout.path(level, errors=False) == f"M2 100v-{100 - ERRORS_HEIGHT - GAP}h1v{100 - ERRORS_HEIGHT - GAP}z"
+    assert layout.path(level, errors=True) == f"M2 {ERRORS_HEIGHT}v-{ERRORS_HEIGHT}h1v{ERRORS_HEIGHT}z"
 
 
 def test_the_page_says_what_is_counted():

@@ -142,7 +142,7 @@ def test_the_legend_of_the_terminal_has_the_letters_that_are_drawn(used, expecte
 
 
 def test_a_name_that_just_fits_stays_whole():
-    assert [terminal_plot.short(name) for name in ("prod-database-1", "prod-database-12")] == [
+    assert [terminal_plot.short_name(name) for name in ("prod-database-1", "prod-database-12")] == [
         "prod-database-1",
         "prod-d..base-12",
     ]

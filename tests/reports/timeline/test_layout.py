@@ -8,7 +8,7 @@ from reports.content.build_report import build_report
 from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
 from reports.timeline.layout import TimelineLayout, duration_text, ticks
-from reports.timeline.marks import GRAVITY
+from reports.timeline.marks import MARK_PRIORITY
 from tests.incident.facts.fact_references import NO_FACTS
 from tests.reports.incidents import (
     BEGIN,
@@ -170,13 +170,13 @@ def test_every_kind_of_mark_is_worded_drawn_and_explained():
         "places",
     )
     words = tuple((name, f"<{name}>") for name in names)
-    of_kind = dict.fromkeys(GRAVITY, (*words, ("sentence", "<sentence>"))) | dict.fromkeys(NO_FACTS, words)
+    of_kind = dict.fromkeys(MARK_PRIORITY, (*words, ("sentence", "<sentence>"))) | dict.fromkeys(NO_FACTS, words)
     html = page_with_lanes(
-        *(Lane("n", "node", (), (Mark(second(30), kind, of_kind[kind], (), 3, second(35)),)) for kind in GRAVITY)
+        *(Lane("n", "node", (), (Mark(second(30), kind, of_kind[kind], (), 3, second(35)),)) for kind in MARK_PRIORITY)
     )
     titles = re.findall(r'<a class="mark .*?<title>(.*?)</title>', html)
-    assert len(titles) == len(GRAVITY)
+    assert len(titles) == len(MARK_PRIORITY)
     assert [title for title in titles if not re.fullmatch(r"02:01:30 .*&lt;.* · 3 in all until 02:01:35", title)] == []
-    for kind in GRAVITY:
+    for kind in MARK_PRIORITY:
         assert html.count(f'id="glyph-{kind}"') == 1
         assert html.count(f'href="#glyph-{kind}"') == 2

@@ -48,7 +48,7 @@ def test_where_the_encoding_lacks_blocks_the_plot_is_ascii():
 def test_the_times_of_both_ends_stand_above():
     head = section(nic_none())[1]
     assert head.split() == ["02:01:26", "02:01:41.735"]
-    assert len(head) == 2 + terminal_plot.NAMES + terminal_plot.COLUMNS
+    assert len(head) == 2 + terminal_plot.NAME_WIDTH + terminal_plot.COLUMNS
 
 
 def test_the_legend_explains_the_signs_that_are_there_and_no_others():
@@ -86,8 +86,8 @@ def test_what_the_terminal_has_no_room_for_is_counted():
 
 
 def test_a_long_name_keeps_its_end():
-    assert terminal_plot.short("prmFilesystem_data_number_001") == "prmFil..ber_001"
-    assert terminal_plot.short("r_ip") == "r_ip"
+    assert terminal_plot.short_name("prmFilesystem_data_number_001") == "prmFil..ber_001"
+    assert terminal_plot.short_name("r_ip") == "r_ip"
 
 
 def test_only_what_went_wrong_is_coloured_and_only_when_asked_for():
