@@ -7,7 +7,7 @@ from datetime import tzinfo
 from pathlib import Path
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.diagnosis.chosen_cluster import of_one_cluster
+from ha_report.diagnosis.chosen_cluster import select_cluster
 from ha_report.diagnosis.investigation.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
@@ -97,7 +97,7 @@ def read_incident(
         silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
         silent += [f"{name}: {_FOREIGN}" for name in sorted(readings.foreign & {source.given for source in opened})]
         if any(_was_read(entry) or (entry.skipped or "").startswith(_LEFT_FOR_LATER) for entry in readings.inputs):
-            readings = of_one_cluster(readings, window, cluster)
+            readings = select_cluster(readings, window, cluster)
             yield build([shown(source) for source in sources], readings, window), problems + silent
             return
         incident = build([shown(source) for source in sources], readings, window)

@@ -1,1 +1,1 @@
-"""From an incident to findings: what is down, why, and what to do."""
+"""Turns an incident into findings: what is down, why, and what to do."""

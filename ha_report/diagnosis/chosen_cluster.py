@@ -1,4 +1,4 @@
-"""Chooses the cluster to report on where the files have several, and names the others."""
+"""Chooses which cluster to report on when the files cover several, and adds notes about the others."""
 
 from typing import NamedTuple
 
@@ -11,18 +11,18 @@ from ha_report.placement.intended_stops import present_state
 from ha_report.translation import Phrase
 
 
-class _Trouble(NamedTuple):
-    """What is wrong in a cluster; the greater, the graver."""
+class _Severity(NamedTuple):
+    """A sort key for how badly a cluster is affected; greater is worse."""
 
     has_outage: bool
     has_lasting_trouble: bool  # such as a node that is down
     has_error: bool
     has_failure: bool
-    latest_us: int  # of its findings
+    latest_us: int  # time of the latest error, or else of the latest finding
 
 
-def of_one_cluster(readings: Readings, window: Window, wanted: str | None) -> Readings:
-    """Return the rows of the cluster that has the name or the node `wanted`; without one, of that with most trouble.
+def select_cluster(readings: Readings, window: Window, wanted: str | None) -> Readings:
+    """Return the readings of the cluster whose name or node is `wanted`, by default of the worst affected cluster.
 
     Raises UserError if the files have no such cluster.
     """
@@ -40,18 +40,20 @@ def of_one_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
             f"The files contain no cluster or node {wanted!r}.\nUse --cluster with one of these: {choices}."
         )
     parts = readings_by_cluster(readings, clusters)
-    troubles = {cluster: _trouble(part, window) for cluster, part in zip(clusters, parts, strict=True)}
-    chosen = max(candidates, key=troubles.__getitem__)
-    others = sorted((cluster for cluster in clusters if cluster is not chosen), key=troubles.__getitem__, reverse=True)
-    own = without_others(readings, clusters, chosen)
+    severities = {cluster: _severity_of(part, window) for cluster, part in zip(clusters, parts, strict=True)}
+    chosen = max(candidates, key=severities.__getitem__)
+    others = sorted(
+        (cluster for cluster in clusters if cluster is not chosen), key=severities.__getitem__, reverse=True
+    )
+    selected = without_others(readings, clusters, chosen)
     caveat = Phrase(
         "only the cluster of {nodes}, one of {count} in these files (select with --cluster)",
         nodes=listed(chosen.nodes),
         count=len(clusters),
     )
-    own.caveats = [caveat, *readings.caveats]
-    own.notes = [*(_note(cluster, troubles[cluster]) for cluster in others), *readings.notes]
-    return own
+    selected.caveats = [caveat, *readings.caveats]
+    selected.notes = [*(_note(cluster, severities[cluster]) for cluster in others), *readings.notes]
+    return selected
 
 
 def _only_cluster(readings: Readings) -> DetectedCluster:
@@ -61,14 +63,14 @@ def _only_cluster(readings: Readings) -> DetectedCluster:
     return DetectedCluster((), frozenset(hosts), None)
 
 
-def _trouble(readings: Readings, window: Window) -> _Trouble:
+def _severity_of(readings: Readings, window: Window) -> _Severity:
     from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
 
     incident = build([], readings, window)
     state, findings = present_state(incident), findings_of(incident)
     errors = [finding for finding in findings if finding.severity == "error"]
     times = (int(finding.time.timestamp() * 1e6) for finding in errors or findings if finding.time)
-    return _Trouble(
+    return _Severity(
         bool(state.outages),
         state.has_trouble,
         bool(errors),
@@ -77,9 +79,9 @@ def _trouble(readings: Readings, window: Window) -> _Trouble:
     )
 
 
-def _note(cluster: DetectedCluster, trouble: _Trouble) -> str:
+def _note(cluster: DetectedCluster, severity: _Severity) -> str:
     words = {"nodes": listed(cluster.nodes), "name": cluster.name or cluster.nodes[0]}
-    if trouble.has_lasting_trouble or trouble.has_error or trouble.has_failure:
+    if severity.has_lasting_trouble or severity.has_error or severity.has_failure:
         return Phrase(
             "The cluster of {nodes} also had problems. It is not covered here; --cluster {name} reports on it.", **words
         )

@@ -1,4 +1,4 @@
-"""What rules and symptoms conclude, in words: for lists, where their names would not tell enough."""
+"""Describes rules and symptoms in general terms, for lists in which their ids would be too cryptic."""
 
 import inspect
 import re
@@ -9,9 +9,10 @@ from ha_report.diagnosis.rule_definition import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 
-_PLACE = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
-_BARE = when_used(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")  # not a name that follows its noun
-_GENERAL = {
+_PLACEHOLDER = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
+# A placeholder that does not follow its noun.
+_BARE_PLACEHOLDER = when_used(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")
+_GENERIC_TERMS = {
     "resource": "the resource",
     "node": "the node",
     "nodes": "the nodes",
@@ -27,26 +28,26 @@ def summary(rule: Rule) -> str:
 
 
 def in_short(template: str) -> str:
-    """Return the template of a command with its names marked: "ls -l <DEVICE>"."""
-    while (plain := _PLACE.sub(lambda found: f"<{found[1].upper()}>", template)) != template:
+    """Return a command template with its placeholders in angle brackets: "ls -l <DEVICE>"."""
+    while (plain := _PLACEHOLDER.sub(lambda match: f"<{match[1].upper()}>", template)) != template:
         template = plain
     return " ".join(template.split())
 
 
 def in_general(template: str, *, is_sentence: bool = False) -> str:
-    """Return a text of a symptom for no cluster in particular: "the device … does not exist on the node"."""
-    text = without_values(_BARE.sub(lambda found: _GENERAL.get(found[1], found[0]), template))
-    return re.sub(r"(?:^|(?<=\. ))(?:the|an?)\b", lambda found: found[0].capitalize(), text) if is_sentence else text
+    """Return a symptom's text with generic placeholders: "the device … does not exist on the node"."""
+    text = without_values(_BARE_PLACEHOLDER.sub(lambda match: _GENERIC_TERMS.get(match[1], match[0]), template))
+    return re.sub(r"(?:^|(?<=\. ))(?:the|an?)\b", lambda match: match[0].capitalize(), text) if is_sentence else text
 
 
 def cause_in_words(rule: str, symptom: str | None = None) -> str:
-    """Return the cause that a finding names; the name of a rule that this version does not have stays as it is."""
+    """Describe a finding's symptom or rule. The id of an unknown rule is returned unchanged."""
     return _symptom_titles().get(symptom or "") or _rule_summaries().get(rule, rule)
 
 
 def without_values(template: str) -> str:
-    """Return a template of a symptom as it is true for all clusters: "its port … is already in use"."""
-    while (plain := _PLACE.sub(lambda found: "…" if found[2] is None else found[2], template)) != template:
+    """Replace each placeholder with its default or an ellipsis: "its port … is already in use"."""
+    while (plain := _PLACEHOLDER.sub(lambda match: "…" if match[2] is None else match[2], template)) != template:
         template = plain
     return " ".join(template.split())
 

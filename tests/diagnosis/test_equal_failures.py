@@ -41,13 +41,13 @@ def test_the_failures_in_between_are_only_compared_and_the_finding_says_so(tmp_p
 
 def test_the_finding_is_the_same_as_if_each_had_been_explained(tmp_path, monkeypatch):
     [quick] = diagnosis_after(tmp_path / "quick", 9).findings
-    monkeypatch.setattr(equal_failures, "FEW", 9)
+    monkeypatch.setattr(equal_failures, "MAX_SHORT_SERIES", 9)
     [thorough] = diagnosis_after(tmp_path / "thorough", 9).findings
     assert quick._replace(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough._replace(parts=())
 
 
 def test_a_few_are_each_explained(tmp_path):
-    diagnosis = diagnosis_after(tmp_path, equal_failures.FEW)
+    diagnosis = diagnosis_after(tmp_path, equal_failures.MAX_SHORT_SERIES)
     assert compared_days(diagnosis) == []
     assert COMPARED not in diagnosis.findings[0].cause
 

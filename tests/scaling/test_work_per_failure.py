@@ -39,7 +39,9 @@ def work_of_log(layout, megabytes, folder, **options):
     ("kind", "most"), [("failures", 7600), pytest.param("incidents", 18_600, marks=pytest.mark.long)]
 )
 def test_each_further_failure_takes_the_same_work(kind, most, tmp_path, monkeypatch):
-    monkeypatch.setattr(equal_failures, "FEW", 2)  # so that both bundles have failures that are only compared
+    monkeypatch.setattr(
+        equal_failures, "MAX_SHORT_SERIES", 2
+    )  # so that both bundles have failures that are only compared
     work_of(kind, 8, tmp_path / "first")  # fills the caches of the process
     few, many = work_of(kind, 30, tmp_path / "few"), work_of(kind, 120, tmp_path / "many")
     assert faster_than_linear(few, many) == {}
@@ -60,7 +62,9 @@ def test_a_failure_in_a_busy_syslog_takes_a_glance_at_the_lines_of_other_program
 
 @pytest.mark.long
 def test_lost_nodes_partitions_and_outages_are_not_compared_each_with_all(tmp_path, monkeypatch):
-    monkeypatch.setattr(equal_failures, "FEW", 1000)  # else only the larger log has so many that they are compared
+    monkeypatch.setattr(
+        equal_failures, "MAX_SHORT_SERIES", 1000
+    )  # else only the larger log has so many that they are compared
 
     def work(name, megabytes):
         return work_of_log("detail", megabytes, tmp_path / name, share=0.95, a_second=1)

@@ -1,7 +1,8 @@
-"""All commands that a report prints, with the sentences that lead to them.
+"""All commands that a report prints, with the sentences that introduce them.
 
-Rules call these functions with the incident, or take a command from a file such as `system` or `storage`.  Rows of symptoms
-name either.  If the cluster's shell (crm or pcs) is not known, the commands are for both.
+Rules call these functions, or take a fixed command from a file such as `system` or `storage`. Symptoms, including a
+site's own, refer to both by name, so the exported names must not change. If the cluster's shell (crm or pcs) is not
+known, commands are given for both.
 """
 
 # Everything that is imported here is exported.

@@ -13,12 +13,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.stalls import SECOND_MS, token_timeout
 from ha_report.translation import Phrase
 
-_MARGIN, _STEP_S = 1.5, 5  # an advised timeout is this much longer than the pause, in round seconds
-_LONGEST_BRIDGED_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
+_MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step
+_MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
 def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
-    """Yield the steps for a machine that went down without a word, or whose last lines are not in the files."""
+    """Yield the steps for a machine that went down without logging why, or whose last lines are missing."""
     node = end.boot.node
     if end.how is ShutdownKind.UNKNOWN:
         yield from find_out(incident, node, end.time_us)
@@ -37,7 +37,7 @@ def find_out(incident: Incident, node: str, time_us: int) -> Iterator[str]:
 
 
 def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Iterator[str]:
-    """Yield how to find out why a machine stood still, and how to make the cluster wait for it."""
+    """Yield the steps to find out why a machine froze, and to make the cluster tolerate such pauses."""
     yield Phrase(
         "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
         " that time:",
@@ -46,7 +46,7 @@ def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Itera
     yield system.UPTIME.on(node)
     yield cluster_daemons.KERNEL_MESSAGES.on(node)
     timeout = token_timeout(incident, node)
-    if timeout is None or seconds is None or not timeout.length_ms < seconds * SECOND_MS <= _LONGEST_BRIDGED_MS:
+    if timeout is None or seconds is None or not timeout.length_ms < seconds * SECOND_MS <= _MAX_TOLERATED_PAUSE_MS:
         yield Phrase("If such pauses cannot be avoided, set a longer token in corosync.conf (deadtime in ha.cf).")
         return
     wanted_s = ceil(seconds * _MARGIN / _STEP_S) * _STEP_S
@@ -59,7 +59,7 @@ def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Itera
 
 
 def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterator[str]:
-    """Yield how to bring a node that is up into the cluster, now and after each boot, if it is outside since it left."""
+    """Yield the steps to rejoin a node that is up but has stayed outside the cluster, now and after each boot."""
     outside = outside_cluster(incident, node)
     if outside is None or outside.is_refused or rejoined_after_boot(incident, node, left_us):
         return

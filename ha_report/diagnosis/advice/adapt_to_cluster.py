@@ -1,6 +1,6 @@
-"""Fits the steps of a remedy to the programs that a cluster has, and adds the warnings of their commands.
+"""Adapts a remedy to the programs that a cluster has, and inserts the commands' warnings.
 
-Rows and rules are written for Pacemaker on corosync under systemd.
+Symptoms and rules are written for Pacemaker on corosync under systemd.
 """
 
 import shlex
@@ -16,22 +16,22 @@ from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
-_OF_SYSTEMD = when_used(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")
-_BEFORE_SEARCHED = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
-_MEMBERS = ("crm_mon ", "crm_node -l")
+_SYSTEMD_COMMAND = when_used(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")
+_FILTER_OPTIONS = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
+_MEMBERSHIP_COMMANDS = ("crm_mon ", "crm_node -l")
 _PACEMAKERS_UNIT = when_used(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
 _PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
 
 
 def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...]:
-    """Return the steps with commands that this cluster has; a sentence that leads only to others is left out."""
+    """Adapt the steps to this cluster. Unavailable commands are dropped, with the sentence that introduces them."""
     lines: list[str] = []
     for are_commands, run in groupby(steps, key=lambda step: isinstance(step, Command)):
         if not are_commands:
             lines += run
             continue
-        fitted = (_fitted(incident, step) for step in run if isinstance(step, Command))
-        commands = list({(command, command.node): command for command in fitted if command}.values())
+        adapted = (_adapt_command(incident, step) for step in run if isinstance(step, Command))
+        commands = list({(command, command.node): command for command in adapted if command}.values())
         introduction = [lines.pop()] if lines and lines[-1].endswith(":") else []
         distinct = dict.fromkeys(command.warning for command in commands)
         warnings = [warning for warning in distinct if warning and warning not in "".join(introduction)]
@@ -41,20 +41,23 @@ def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...
     return tuple(lines)
 
 
-def _fitted(incident: Incident, command: Command) -> Command | None:
+def _adapt_command(incident: Incident, command: Command) -> Command | None:
     if is_heartbeat(incident):
         command = {LINKS: show_links(incident), QUORUM: _HEARTBEAT_NODES}.get(command, command)
-    fitted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
-    if fitted and _OF_SYSTEMD.search(fitted.text) and not has_systemd(incident):
-        text = _OF_SYSTEMD.match(fitted.text) and _without_systemd(incident, shlex.split(fitted.text))
-        return fitted.reworded(text) if text else None
-    return None if fitted and "&& systemctl " in fitted.text and not has_systemd(incident) else fitted
+    adapted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
+    if adapted and _SYSTEMD_COMMAND.search(adapted.text) and not has_systemd(incident):
+        text = _SYSTEMD_COMMAND.match(adapted.text) and _without_systemd(incident, shlex.split(adapted.text))
+        return adapted.reworded(text) if text else None
+    return None if adapted and "&& systemctl " in adapted.text and not has_systemd(incident) else adapted
 
 
 def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
-    """Return corosync's command for the same; one that needs Pacemaker stays, with a warning, if the cluster may have it."""
+    """Return the corosync equivalent of a command.
+
+    If there is none, keep it with a warning, or drop it if Pacemaker is absent.
+    """
     is_absent = runs_pacemaker(incident) is False
-    if command.text.startswith(_MEMBERS):
+    if command.text.startswith(_MEMBERSHIP_COMMANDS):
         return QUORUM.on(command.node)
     if _PACEMAKERS_UNIT.fullmatch(command.text):
         if is_absent:
@@ -69,7 +72,7 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
     """Return the command that does the same with syslog and init scripts; None if there is none."""
     program, verb, *units = words
     if program == "journalctl":
-        searched = [word for option, word in pairwise(words) if option in _BEFORE_SEARCHED]
+        searched = [word for option, word in pairwise(words) if option in _FILTER_OPTIONS]
         searched = searched or (["kernel:"] if KERNEL in words else [])
         if not any(word.startswith("systemd") for word in searched):
             patterns = "".join(f" -e {shlex.quote(word)}" for word in searched)

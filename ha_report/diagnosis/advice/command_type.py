@@ -1,4 +1,4 @@
-"""A command in a remedy, which people paste: its text, its tool, its effect, and the node on which it must run.
+"""Defines `Command`, a shell command in a remedy, with its tool, its effect and the node on which it must run.
 
 A template has names in braces, like the texts of symptoms: "{device}", or "{device|{devices}}" for the first that is
 known.  The values come from logs, so they are quoted for the shell.  For that reason a name must not be inside quotes.
@@ -30,13 +30,13 @@ _RESUMES = when_used(
     r"|crm (?:node (?:online|ready)|resource (?:start|manage)) |pcs \w+ (?:unstandby|unmaintenance|enable|manage) "
     r"|(?:crm configure property|pcs property set) (?:maintenance-mode|stop-all-resources)=false"
 )
-_NAME = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
-_PUT = when_used("\0(\\d+)\0")
+_PLACEHOLDER = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
+_VALUE_MARKER = when_used("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
 # Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
 _DISK_LISTS = ("sbd_device", "devices")
 _DISK = when_used(r"[^\s,;]+")
-# Expressions for the beginning of a command.  re compiles them when the first report asks.
+# Patterns for the start of a command, compiled on first use.
 _SIDE_EFFECTS = (
     (r"crm_resource .* --(?:force-check|validate)\b", Phrase("runs the agent, which may make changes")),
     (r"drbdadm (?:status|cstate|dstate|dump) ", Phrase("reads; may load DRBD and register the node at usage.drbd.org")),
@@ -54,7 +54,7 @@ class Command(str):
 
     __slots__ = ("_effect", "node", "warning")
     _effect: Effect
-    node: str | None  # on which it must run; None: on any node of the cluster, or on the one in the sentence before it
+    node: str | None  # where to run it; None means any node, or the node named in the preceding sentence
     warning: str | None  # a sentence that `for_this_cluster` puts before it
 
     def __new__(cls, text: str, effect: Effect = "reads", node: str | None = None, warning: str | None = None) -> Self:
@@ -65,12 +65,12 @@ class Command(str):
 
     @property
     def effect(self) -> Effect:
-        """The worst that it can cause."""
+        """The worst effect that running the command can have."""
         return "side effects" if self.side_effect else self._effect
 
     @property
     def side_effect(self) -> str | None:
-        """What a command that is meant to show something can do besides."""
+        """The possible side effect of a command that is meant only to show something."""
         return _side_effect_of(self.text) if self._effect == "reads" else None
 
     @property
@@ -103,7 +103,7 @@ class Command(str):
         return Command(self.text, self._effect, node, self.warning)
 
     def reworded(self, text: str) -> Command:
-        """Return another command that does the same."""
+        """Return a copy with a different text."""
         return Command(text, self._effect, self.node, self.warning)
 
     def warned(self, warning: str) -> Command:
@@ -111,18 +111,22 @@ class Command(str):
         return Command(self.text, self._effect, self.node, warning)
 
     def filled(self, names: Mapping[str, str]) -> Command | None:
-        """Return the command with its names filled in; None if a name is not known."""
+        """Fill in the placeholders, or return None if a value is missing."""
         text = filled_in(self.text, {name: shlex.quote(value) for name, value in real(names).items()})
         return None if text is None else self.reworded(text)
 
     def for_each_disk(self, names: Mapping[str, str]) -> tuple[Command, ...]:
-        """Return the command with its names filled in, once for each disk of a list; none if a name is not known."""
-        listed = next((name for name in _DISK_LISTS if f"{{{name}" in self and names.get(name)), None)
-        variants = [{**names, listed: disk} for disk in _DISK.findall(names[listed])] if listed else [names]
+        """Fill in the placeholders once for each disk of a list. The result is empty if a value is missing."""
+        list_parameter = next((name for name in _DISK_LISTS if f"{{{name}" in self and names.get(name)), None)
+        variants = (
+            [{**names, list_parameter: disk} for disk in _DISK.findall(names[list_parameter])]
+            if list_parameter
+            else [names]
+        )
         return tuple(dict.fromkeys(filter(None, map(self.filled, variants))))
 
     def given(self, **names: str | None) -> Command:
-        """Return the command with its names filled in; an unknown name stays for the reader to replace, as in "ADDRESS"."""
+        """Fill in the placeholders. A missing value appears in capitals for the reader to replace, as in "ADDRESS"."""
         known = {name: value or name.upper() for name, value in names.items()}
         return self.filled(known) or self
 
@@ -131,26 +135,26 @@ class Command(str):
 
 
 def real(names: Mapping[str, str]) -> dict[str, str]:
-    """Return the names with a value from the data, without those whose value is a Phrase such as "the node"."""
+    """Return only the values that come from the data, without generic Phrases such as "the node"."""
     return {name: value for name, value in names.items() if value and not isinstance(value, Phrase)}
 
 
 def filled_in(template: str, names: Mapping[str, str]) -> str | None:
-    """Return a template with its names filled in, the innermost first; None if a name is not known.
+    """Fill in a template's placeholders, innermost first, or return None if a value is missing.
 
     Values are not filled in again, even if they contain a name in braces.
     """
     values: list[str] = []
 
-    def put(found: re.Match[str]) -> str:
-        if found[1] not in names:
-            return _UNKNOWN if found[2] is None else found[2]
-        values.append(names[found[1]])
+    def substitute(match: re.Match[str]) -> str:
+        if match[1] not in names:
+            return _UNKNOWN if match[2] is None else match[2]
+        values.append(names[match[1]])
         return f"\0{len(values) - 1}\0"
 
-    while _NAME.search(template):
-        template = _NAME.sub(put, template)
-    return None if _UNKNOWN in template else _PUT.sub(lambda found: values[int(found[1])], template)
+    while _PLACEHOLDER.search(template):
+        template = _PLACEHOLDER.sub(substitute, template)
+    return None if _UNKNOWN in template else _VALUE_MARKER.sub(lambda match: values[int(match[1])], template)
 
 
 def is_command(line: str) -> bool:
@@ -159,5 +163,5 @@ def is_command(line: str) -> bool:
 
 
 def _side_effect_of(command: str) -> Phrase | None:
-    """Return the label that a command has instead of "reads only"; None if it does only read."""
+    """Return the label that replaces "reads only" for a command with side effects, or None."""
     return next((label for beginning, label in _SIDE_EFFECTS if re.match(beginning, command, re.DOTALL)), None)

@@ -14,11 +14,11 @@ from ha_report.incident.cluster_config.lookups import clone_of, is_promotable
 from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
-_PROMOTED = (0, 11)  # pcs: the role is "Promoted", and was "master"
+_PROMOTED = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
 
 
 def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Command, ...]:
-    """Return the commands with which a resource runs only where `primary` does."""
+    """Return the commands that colocate a resource with `primary`."""
     resource, primary = clone_of(incident, resource), clone_of(incident, primary)
     crm_role, pcs_role = "", ""
     if is_promotable(incident, primary):
@@ -35,7 +35,7 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
 
 
 def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
-    """Return the commands with which a resource starts only after `first`."""
+    """Return the commands that order `then` after `first`."""
     first, then = clone_of(incident, first), clone_of(incident, then)
     action = "promote" if is_promotable(incident, first) else "start"
     name = quote(f"{first}-before-{then}")
@@ -48,5 +48,5 @@ def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
 
 
 def start_after(incident: Incident, resource: str, needed: str, kind: str) -> tuple[Command, ...]:
-    """Return the commands that add a constraint, of the kind "order" or "colocation", so that a resource follows another."""
+    """Return the commands that make `resource` depend on `needed`. `kind` is "order" or "colocation"."""
     return add_order(incident, needed, resource) if kind == "order" else add_colocation(incident, resource, needed)

@@ -16,7 +16,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase
 
-# Parameters of fence agents that are options, too, with "-" for "_"; some have an old name as well.
+# Fence agent parameters that are also command-line options, with "-" for "_". Some also have a legacy name.
 _OPTIONS = frozenset(
     "ip ipport username identity_file auth cipher privlvl devices resourceGroup tenantId subscriptionId cloud openrc region"
     " zone project serviceaccount namespace kubeconfig api_path redfish_uri systems_uri managed".split()
@@ -25,9 +25,9 @@ _FLAGS = ("lanplus", "ssl", "ssl_insecure", "ssh", "msi")
 _NEW_NAMES = {"ipaddr": "ip", "login": "username", "secure": "ssh"}
 _PASSWORDS = ("passwd", "password", "passwd_script", "password_script")
 _TRUE = ("1", "true", "yes", "on")
-_WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # of fence-virt; they have no long ones
-# Agents for devices of a single machine: by their --help they have no --plug, or only one for the address of the device.
-ONE_MACHINE = (
+_WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # fence-virt's agents have no long options
+# Agents whose device controls a single machine. They have no --plug, or use it only for the device's address.
+SINGLE_MACHINE_AGENTS = (
     "fence_alom",
     "fence_amt",
     "fence_drac",
@@ -130,7 +130,7 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
 
 
 def _arguments(program: str, parameters: Mapping[str, str], target: str | None) -> Iterator[str]:
-    """Yield the options of the command line for the parameters."""
+    """Yield the command-line options that correspond to the parameters."""
     for written, value in parameters.items():
         name = _NEW_NAMES.get(written, written)
         if name in _OPTIONS:
@@ -140,7 +140,7 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
     if any(name in parameters for name in _PASSWORDS):
         yield "--password-script=SCRIPT"
     plug = parameters.get("plug") or parameters.get("port") or host_map(parameters).get(target or "", target)
-    if target and plug and program not in ONE_MACHINE:
+    if target and plug and program not in SINGLE_MACHINE_AGENTS:
         yield f"--plug={quote(plug)}"
 
 
@@ -155,7 +155,7 @@ def fence_again(incident: Incident, node: str) -> Iterator[str]:
 
 
 def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
-    """Yield how to reset a node that hangs: its resources can neither run well nor stop there.
+    """Yield the steps to reset a hung node, on which resources can neither work nor stop.
 
     There is no command for a node that a status output shows online: it may have recovered.
     """

@@ -1,4 +1,4 @@
-"""The commands of `ha_report/knowledge/data/commands/`, for rules: `system.DISKS` is `disks` of system.toml."""
+"""Gives rules access to `ha_report/knowledge/data/commands/`: `system.DISKS` is the entry `disks` in system.toml."""
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands

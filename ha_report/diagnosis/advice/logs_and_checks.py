@@ -21,53 +21,63 @@ from ha_report.times import instant
 from ha_report.translation import Phrase
 
 _LIKE_FENCING = when_used(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
-_OF_KERNEL = when_used(r" kernel: ")
+_KERNEL_LINE = when_used(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.
 _LOGS_OF_1_1 = ("/var/log/pacemaker.log", "/var/log/cluster/corosync.log", "/var/log/corosync/corosync.log")
 SYSTEM_LOGS = ("/journal.log", "/syslog", "/messages")
 KERNEL = "_TRANSPORT=kernel"  # for journalctl; its --dmesg shows nothing from before the last boot
-# Agents whose monitor only looks, by heartbeat/* of resource-agents.  Many others act: that of controld reboots the node,
-# Raid1 adds disks again, mysql and pgsql set promotion scores, VirtualDomain writes to the CIB.
-_ONLY_LOOK = frozenset(
+# Agents whose monitor has no side effects, according to heartbeat/* of resource-agents. Many others do: controld
+# reboots the node, Raid1 re-adds disks, mysql and pgsql set promotion scores, and VirtualDomain writes to the CIB.
+_READ_ONLY_MONITORS = frozenset(
     "Dummy Filesystem IPaddr IPaddr2 IPsrcaddr LVM Route apache azure-lb crypt iSCSILogicalUnit iSCSITarget named"
     " symlink".split()
 )
-_ACT_IF_SET = ("arp_count_refresh", "OCF_CHECK_LEVEL")  # IPaddr2 announces its address, Filesystem writes a file
+_SIDE_EFFECT_PARAMETERS = (
+    "arp_count_refresh",
+    "OCF_CHECK_LEVEL",
+)  # IPaddr2 announces its address, Filesystem writes a file
 
 
 def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
-    """Return the command with which the agent checks its parameters on a node, if this cluster has it."""
+    """Return the command that has the agent validate its parameters, if this Pacemaker version supports it."""
     if not (has_pacemaker(incident, 1, 1, 17) and is_run_by_hand(incident, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --validate"),)
 
 
 def check(incident: Incident, resource: str) -> tuple[Command, ...]:
-    """Return the command that runs the agent's monitor on a node, if this cluster has it and the monitor only looks."""
-    if not (has_pacemaker(incident, 1, 1, 8) and _only_looks(incident, resource)):
+    """Return the command that runs the agent's monitor, if this version supports it and the monitor is read-only."""
+    if not (has_pacemaker(incident, 1, 1, 8) and _is_monitor_read_only(incident, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --force-check --verbose"),)
 
 
-def _only_looks(incident: Incident, resource: str) -> bool:
-    """Say whether the monitor of a resource is known not to act; that of an init script is its action "status"."""
+def _is_monitor_read_only(incident: Incident, resource: str) -> bool:
+    """Say whether a resource's monitor is known to have no side effects.
+
+    For an init script, that is the "status" action.
+    """
     agent = agent_of(incident, resource) or ""
     if agent.startswith("lsb:"):
         return True
     is_upstream = ":" not in agent or agent.startswith(("ocf:heartbeat:", "ocf:pacemaker:"))
     parameters = parameters_of(incident, resource) or {}
-    return is_upstream and agent_type(agent) in _ONLY_LOOK and not any(name in parameters for name in _ACT_IF_SET)
+    return (
+        is_upstream
+        and agent_type(agent) in _READ_ONLY_MONITORS
+        and not any(name in parameters for name in _SIDE_EFFECT_PARAMETERS)
+    )
 
 
 def look_closer(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
-    """Yield how to see more about a failed operation than the files have."""
+    """Yield the steps to get more detail on a failed operation than the files contain."""
     if checks := check(incident, resource):
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
-    is_read = has_log(incident, node, time_us)
-    if not is_read:
+    is_log_available = has_log(incident, node, time_us)
+    if not is_log_available:
         yield Phrase(
             "Search the log on {node} for {resource}{at}:",
             node=node or Phrase("the node"),
@@ -77,10 +87,10 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
         yield agent_log(incident, resource).on(node)
     kind, _, unit = (agent_of(incident, resource) or "").partition(":")
     if kind == "systemd" and not has_log(incident, node, time_us, *SYSTEM_LOGS):
-        if is_read:
+        if is_log_available:
             yield Phrase("Read the journal of its unit on {node}:", node=node)
         yield journal(incident, time_us, "--unit", unit).on(node)
-    elif is_read and not checks:
+    elif is_log_available and not checks:
         yield Phrase(
             "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
             resource=resource,
@@ -90,7 +100,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
 
 
 def has_log(incident: Incident, node: str | None, time_us: int | None, *names: str) -> bool:
-    """Say whether the files have what a node logged during an operation; with `names`, in a log that is called so."""
+    """Say whether the files include a node's log for the time of an operation. `names` restricts the file names."""
     logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
     return any(
         entry.path in incident.gathered or entry.logs((time_us or 0) - WHOLE_RUN_LOGGED)
@@ -101,7 +111,7 @@ def has_log(incident: Incident, node: str | None, time_us: int | None, *names: s
 
 def has_kernel_log(incident: Incident, node: str | None, time_us: int | None) -> bool:
     """Say whether the files have the kernel's messages of a node at a time; hb_report copies them into ha-log.txt."""
-    return has_log(incident, node, time_us, *SYSTEM_LOGS) or bool(system_lines(incident, node, time_us, _OF_KERNEL))
+    return has_log(incident, node, time_us, *SYSTEM_LOGS) or bool(system_lines(incident, node, time_us, _KERNEL_LINE))
 
 
 def agent_log(incident: Incident, resource: str) -> Command:
@@ -130,7 +140,7 @@ def system_log(incident: Incident) -> str:
 
 
 def journal(incident: Incident, time_us: int | None, *options: str, words: tuple[str, ...] = ()) -> Command:
-    """Return the command that shows a node's system log near the time of a failure, with `words` only lines that have them.
+    """Return the command that shows the system log around the time of a failure, optionally filtered by `words`.
 
     Times are in UTC, as in the report, whatever the time zone of the node is.
     """
@@ -138,11 +148,11 @@ def journal(incident: Incident, time_us: int | None, *options: str, words: tuple
     if not has_systemd(incident):
         log = system_log(incident)
         return Command(f"grep -i{patterns} {log} | less" if words else f"less {log}")
-    text = " ".join(["TZ=UTC journalctl", *map(quote, (*_around(time_us), *options))])
+    text = " ".join(["TZ=UTC journalctl", *map(quote, (*_time_range_options(time_us), *options))])
     return Command(f"{text} | grep -i{patterns}" if words else text)
 
 
-def _around(time_us: int | None) -> tuple[str, ...]:
+def _time_range_options(time_us: int | None) -> tuple[str, ...]:
     """Return the options of journalctl for the time of a failure; if it is not known, for the latest lines."""
     if time_us is None:
         return ("--lines=50",)
@@ -169,7 +179,7 @@ def nfs_exports(_incident: Incident, _resource: str, device: str) -> Command | N
 
 
 def is_run_by_hand(incident: Incident, resource: str) -> bool:
-    """Say whether crm_resource can run the agent of a resource, which it can only for OCF and LSB."""
+    """Say whether crm_resource can run a resource's agent. It supports only OCF and LSB agents."""
     agent = agent_of(incident, resource)
     if agent is None and _LIKE_FENCING.search(resource):
         return False

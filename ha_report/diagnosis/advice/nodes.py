@@ -27,7 +27,7 @@ from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
-_TWO = 2
+_TWO_NODES = 2
 QUORUM = cluster.QUORUM
 LINKS = cluster.LINKS
 COROSYNC_FILES = cluster.COROSYNC_FILES
@@ -99,7 +99,7 @@ def delete_attribute(incident: Incident, node: str, name: str) -> Command:
 
 
 def remove_node_entry(_incident: Incident, node_id: str | None = None) -> tuple[Command, ...]:
-    """Return the commands that remove the entry of a node id from the CIB, and nothing of a node with the same name."""
+    """Return the commands that remove a node's CIB entry by id, leaving any other node of the same name intact."""
     value = node_id if node_id and node_id.isdecimal() else "ID"
     return tuple(
         Command(f"cibadmin --delete --scope {scope} --xml-text '<{element} id=\"{value}\"/>'", "changes")
@@ -136,7 +136,7 @@ def look_for_node(incident: Incident, node: str, reporter: str | None, *, fenced
         yield Phrase("Check whether {node} responds:", node=name)
         other = reporter if reporter and reporter != name else Phrase("another node")
         yield networking.REACHABLE.given(ip=name).on(other)
-        yield from _join_again(incident, name) if fenced else _end_second_run(incident, name)
+        yield from _join_again(incident, name) if fenced else _stop_duplicate_resources(incident, name)
     yield Phrase(
         "If it does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
         " available once it is back up."
@@ -149,8 +149,8 @@ def _join_again(incident: Incident, node: str) -> Iterator[str]:
     yield start_cluster(incident).on(node)
 
 
-def _end_second_run(incident: Incident, node: str) -> Iterator[str]:
-    """Yield what to do with a node that answers and was perhaps never down: it may run what others run, too."""
+def _stop_duplicate_resources(incident: Incident, node: str) -> Iterator[str]:
+    """Yield the steps for a node that responds and may never have been down, so that resources may be running twice."""
     yield Phrase("If it responds, it was cut off or has rebooted. Check which resources it runs:")
     yield watch(incident).on(node)
     yield Phrase(
@@ -182,7 +182,7 @@ def require_quorum(incident: Incident) -> Iterator[str]:
     Heartbeat and corosync 1 have neither.
     """
     stacks = (file.facts for file in incident.facts if isinstance(file.facts, StackFacts))
-    if len(known_nodes(incident)) > _TWO or any(facts.two_node or facts.device_votes for facts in stacks):
+    if len(known_nodes(incident)) > _TWO_NODES or any(facts.two_node or facts.device_votes for facts in stacks):
         yield Phrase("Make a partition without quorum stop its resources:")
         yield from set_property(incident, "no-quorum-policy", "stop")
     elif _has_votequorum(incident):
@@ -207,5 +207,5 @@ def install_package(incident: Incident, package: str, *, again: bool = False) ->
     commands = {"apt": repairs.INSTALL_DEB, "yum": repairs.INSTALL_YUM, "zypper": repairs.INSTALL_ZYPPER}
     if again:
         commands = {"apt": repairs.REINSTALL_DEB, "yum": repairs.REINSTALL_YUM, "zypper": repairs.REINSTALL_ZYPPER}
-    own = package_manager(incident)
-    return tuple(command.given(package=package) for name, command in commands.items() if own in (name, None))
+    manager = package_manager(incident)
+    return tuple(command.given(package=package) for name, command in commands.items() if manager in (name, None))

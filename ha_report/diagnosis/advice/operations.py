@@ -15,15 +15,15 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ConfiguredOperation
 from ha_report.translation import Phrase
 
-_SET_OPERATION = (4, 2, 1)  # crmsh: "configure set" knows operations
+_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
 
 
 def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the commands that add a recurring monitor to a resource."""
-    r = quote(resource)
+    quoted = quote(resource)
     return for_each_shell(
         incident,
-        f"crm configure monitor {r} 10s:30s",
+        f"crm configure monitor {quoted} 10s:30s",
         f"{pcs_for(incident, 'op add', resource)} monitor interval=10s timeout=30s",
     )
 
@@ -69,12 +69,12 @@ def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: 
 
 
 def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
-    same = [other for other in _operations(incident, resource, operation.name) if other.role == operation.role]
-    return same[0]
+    matching = [other for other in _operations(incident, resource, operation.name) if other.role == operation.role]
+    return matching[0]
 
 
 def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
-    """Return the command of crmsh that sets a timeout; if it cannot name the operation, the editor."""
+    """Return the crmsh command that sets a timeout, or that opens the editor if the operation cannot be addressed."""
     configured = resource_of(incident, resource)
     named = [operation.name for operation in configured.operations] if configured else []
     if operation and named.count(operation.name) == 1 and package_version(incident, "crmsh") >= _SET_OPERATION:
@@ -84,10 +84,10 @@ def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperati
 
 def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
     """Yield how to make the interval of a monitor one second longer."""
-    r = quote(resource)
+    quoted = quote(resource)
     if "crm" in shells(incident):
         yield Phrase("Give one of the monitors a different interval:")
-        yield Command(f"crm configure edit {r}", "changes")
+        yield Command(f"crm configure edit {quoted}", "changes")
     if "pcs" in shells(incident):
         # pcs finds an operation by its id, or by all its options as in the CIB.
         yield Phrase("Look up the id of that monitor:")
@@ -99,14 +99,14 @@ def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation
 
 
 def _operation(incident: Incident, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:
-    """Return the configured operation; for a probe, the monitor whose timeout it has."""
-    same = _operations(incident, resource, name)
+    """Return the configured operation. For a probe, return the monitor whose timeout it inherits."""
+    matching = _operations(incident, resource, name)
     if interval_s is None:
-        return same[0] if len(same) == 1 else None
-    exact = next((operation for operation in same if (operation.interval_ms or 0) // 1000 == interval_s), None)
+        return matching[0] if len(matching) == 1 else None
+    exact = next((operation for operation in matching if (operation.interval_ms or 0) // 1000 == interval_s), None)
     if exact is None and name == "monitor" and interval_s == 0:
         # The most frequent monitor: most_frequent_monitor() in lib/pengine/pe_actions.c of Pacemaker.
-        return min(same, key=lambda operation: operation.interval_ms or 0, default=None)
+        return min(matching, key=lambda operation: operation.interval_ms or 0, default=None)
     return exact
 
 

@@ -35,23 +35,26 @@ class ManualRepair(NamedTuple):
 
 
 def _while_stopped(
-    incident: Incident, resource: str, node: str | None, why: str, *steps: ManualRepair
+    incident: Incident, resource: str, node: str | None, introduction: str, *steps: ManualRepair
 ) -> Iterator[str]:
-    """Yield the steps that stop the resource and check that, then `steps`, which must leave it stopped, then its start."""
-    whole = clone_of(incident, resource)
-    yield why
+    """Wrap `steps` in stopping the resource, verifying the stop, and starting it again.
+
+    The steps must leave it stopped.
+    """
+    top_resource = clone_of(incident, resource)
+    yield introduction
     yield from _stop_everywhere(incident, resource)
     yield Phrase(
         "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
     )
-    yield locate(incident, whole)
+    yield locate(incident, top_resource)
     yield watch(incident)
     for step in steps:
         yield step.sentence
         yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Let the cluster run {resource} again:", resource=resource)
-    yield from start(incident, whole)
+    yield from start(incident, top_resource)
 
 
 def _stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
@@ -95,7 +98,7 @@ def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resour
 
 
 def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Iterator[str]:
-    """Yield how PostgreSQL recovers on the node of a crashed primary, where the agent (pgsqlms) refuses its data.
+    """Yield the steps to run crash recovery on a former PostgreSQL primary whose data the agent (pgsqlms) rejects.
 
     A server in single-user mode recovers, takes no connections, and closes its data.  Source: postgres(1); `pgsql_start()` of PAF.
     """
@@ -118,16 +121,18 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
 
 def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
     """Yield how to bring back a PostgreSQL primary that crashed, without losing changes."""
-    shown = states_of(incident, resource)
-    new = [instance.node for instance in shown if instance.role in PROMOTED and not instance.failed and instance.node]
+    instances = states_of(incident, resource)
+    promoted_nodes = [
+        instance.node for instance in instances if instance.role in PROMOTED and not instance.failed and instance.node
+    ]
     configured = parameters_of(incident, resource) or {}
-    look = databases.POSTGRESQL_DATA.filled({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
-    if new:
+    show_data = databases.POSTGRESQL_DATA.filled({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
+    if promoted_nodes:
         yield Phrase(
             "Leave {nodes} promoted: new changes are being written there. Compare the timeline and the latest checkpoint of all nodes:",
-            nodes=listed(new),
+            nodes=listed(promoted_nodes),
         )
-        yield look
+        yield show_data
         yield Phrase(
             "If the old primary wrote more than the new one received, save its data first. It can only become a"
             " replica after pg_rewind or a new base backup (pg_basebackup), made while the cluster keeps it stopped"
@@ -138,7 +143,7 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
         "Keep the data of the crashed server: it has the latest changes. PostgreSQL recovers by itself at its next"
         " start. Do not promote a replica by hand before you have compared the latest checkpoint of all nodes:"
     )
-    yield look
+    yield show_data
 
 
 def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:
@@ -148,11 +153,11 @@ def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:
 
 
 def _was_promoted(incident: Incident, failure: Failure) -> bool:
-    """Say whether the failed instance was the promoted one: by its answer, the status, or its last promotion."""
+    """Say whether the failed instance was promoted, judging by its return code, the status or its last promotion."""
     if failure.rc in (OcfRc.RUNNING_PROMOTED, OcfRc.FAILED_PROMOTED):
         return True
-    shown = states_of(incident, failure.resource)
-    if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in shown):
+    instances = states_of(incident, failure.resource)
+    if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in instances):
         return True
     changes = [
         event.operation

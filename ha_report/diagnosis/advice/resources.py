@@ -31,13 +31,13 @@ CLONE_ATTRIBUTES = (
     "promoted-node-max",
 )
 _CLONES = ("clone", "master")
-_OF_PROMOTABLE = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
+_PROMOTABLE_ATTRIBUTES = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
 _CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
 _DEFAULTS_UPDATE = (0, 10, 7)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
 _SECONDS = when_used(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
 _UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
-_FEWEST_HOURS = 4  # failures of a night must still be listed in the morning
+_MIN_FAILURE_TIMEOUT_HOURS = 4  # overnight failures must still be listed in the morning
 
 
 # The sentence before the commands of `cleanup`.
@@ -46,16 +46,16 @@ CLEAN_UP = Phrase("Once the cause is fixed, clear the failure:")
 
 def cleanup(_incident: Incident, resource: str, node: str | None) -> Command:
     """Return the command that deletes the failures of a resource, so that the cluster checks it and uses the node again."""
-    on = f" --node {quote(node)}" if node else ""
-    return Command(f"crm_resource --cleanup --resource {quote(resource)}{on}", "changes")
+    node_option = f" --node {quote(node)}" if node else ""
+    return Command(f"crm_resource --cleanup --resource {quote(resource)}{node_option}", "changes")
 
 
 def look_again(incident: Incident, resource: str, node: str | None = None) -> Command:
-    """Return the command with which the cluster checks again where a resource runs."""
+    """Return the command that makes the cluster probe a resource again."""
     # Before 1.1.18, --refresh had another meaning, and a clean-up checked everything again.
     option = "refresh" if has_pacemaker(incident, 1, 1, 18) else "cleanup"
-    on = f" --node {quote(node)}" if node else ""
-    return Command(f"crm_resource --{option} --resource {quote(resource)}{on}", "changes")
+    node_option = f" --node {quote(node)}" if node else ""
+    return Command(f"crm_resource --{option} --resource {quote(resource)}{node_option}", "changes")
 
 
 def locate(_incident: Incident, resource: str) -> Command:
@@ -100,15 +100,15 @@ def set_parameter(incident: Incident, resource: str, name: str, value: str) -> t
     return for_each_shell(incident, crm, pcs, restart_warning(incident, resource))
 
 
-def allow_more_time(incident: Incident, resource: str, name: str, least: str, *exceeded: str) -> tuple[Command, ...]:
-    """Return the commands that raise a parameter in seconds to twice its value and each `exceeded` one, or to `least`."""
+def allow_more_time(incident: Incident, resource: str, name: str, minimum: str, *exceeded: str) -> tuple[Command, ...]:
+    """Return the commands that raise a time limit to twice its current or any `exceeded` value, and at least to `minimum`."""
     configured = (parameters_of(incident, resource) or {}).get(name, "")
-    seconds = max(_seconds(least), *(2 * _seconds(value) for value in (configured, *exceeded)))
-    return set_parameter(incident, resource, name, f"{seconds}{'s' if least.endswith('s') else ''}")
+    seconds = max(_seconds(minimum), *(2 * _seconds(value) for value in (configured, *exceeded)))
+    return set_parameter(incident, resource, name, f"{seconds}{'s' if minimum.endswith('s') else ''}")
 
 
 def _seconds(text: str) -> int:
-    """Return the seconds of a duration such as "90" or "2min"; 0 if it is none."""
+    """Convert a duration such as "90" or "2min" to seconds; 0 if it is invalid."""
     found = _SECONDS.fullmatch(text.strip())
     return round(int(found[1]) * _UNITS_S.get(found[2], 1)) if found else 0
 
@@ -134,21 +134,21 @@ def set_clone_meta(incident: Incident, resource: str, name: str, value: str) -> 
     A resource that needs a promotable clone and has none gets one.
     """
     configured = resource_of(incident, resource)
-    holders = [
-        holder.id
-        for holder in (*([configured] if configured else []), *parents_of(incident, resource))
-        if holder.kind in _CLONES
+    clones = [
+        candidate.id
+        for candidate in (*([configured] if configured else []), *parents_of(incident, resource))
+        if candidate.kind in _CLONES
     ]
     warning = Phrase(
         "This can stop or restart instances of {resource}, and interrupt what depends on them.", resource=resource
     )
-    if not holders and name in _OF_PROMOTABLE and _stands_alone(incident, resource):
+    if not clones and name in _PROMOTABLE_ATTRIBUTES and _has_no_parent(incident, resource):
         return _make_promotable(incident, resource, name, value, warning)
-    return set_meta(incident, holders[0] if holders else "CLONE", name, value, warning)
+    return set_meta(incident, clones[0] if clones else "CLONE", name, value, warning)
 
 
-def _stands_alone(incident: Incident, resource: str) -> bool:
-    """Say whether the configuration or the last status shows the resource in no clone or group."""
+def _has_no_parent(incident: Incident, resource: str) -> bool:
+    """Say whether the configuration or the last status shows the resource outside any clone or group."""
     if resource_of(incident, resource) is not None:
         return not parents_of(incident, resource)
     states = states_of(incident, resource)
@@ -156,19 +156,22 @@ def _stands_alone(incident: Incident, resource: str) -> bool:
 
 
 def _make_promotable(incident: Incident, resource: str, name: str, value: str, warning: str) -> tuple[Command, ...]:
-    """Return the commands that put a resource into a promotable clone, which has the agent's attributes."""
-    r, clone = quote(resource), quote(f"{resource}-clone")
+    """Return the commands that wrap a resource in a promotable clone with the given meta attribute."""
+    quoted, clone = quote(resource), quote(f"{resource}-clone")
     options = settings({"notify": "true"} | ({} if name == "promotable" else {name: value}))
     if not has_pacemaker(incident, 2):  # which replaced master/slave resources by promotable clones, as did pcs 0.10
         return for_each_shell(
-            incident, f"crm configure ms {clone} {r} meta {options}", f"pcs resource master {r} {options}", warning
+            incident,
+            f"crm configure ms {clone} {quoted} meta {options}",
+            f"pcs resource master {quoted} {options}",
+            warning,
         )
     version = package_version(incident, "pcs")
     meta = "meta " if not version or version >= _CLONE_META else ""
     return for_each_shell(
         incident,
-        f"crm configure clone {clone} {r} meta promotable=true {options}",
-        f"pcs resource promotable {r} {meta}{options}",
+        f"crm configure clone {clone} {quoted} meta promotable=true {options}",
+        f"pcs resource promotable {quoted} {meta}{options}",
         warning,
     )
 
@@ -183,20 +186,22 @@ def set_default(incident: Incident, name: str, value: str) -> tuple[Command, ...
 
 def start(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the command that lets the cluster run a disabled resource again."""
-    r = quote(resource)
-    crm_resource = f"crm_resource --resource {r} --meta --delete-parameter target-role"
+    quoted = quote(resource)
+    crm_resource = f"crm_resource --resource {quoted} --meta --delete-parameter target-role"
     return (
-        _for_shell(incident, f"crm resource start {r}", pcs_for(incident, "enable", resource), crm_resource, "changes"),
+        _for_shell(
+            incident, f"crm resource start {quoted}", pcs_for(incident, "enable", resource), crm_resource, "changes"
+        ),
     )
 
 
 def stop(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the command with which the cluster stops a resource on all nodes."""
-    r = quote(resource)
-    crm_resource = f"crm_resource --resource {r} --meta --set-parameter target-role --parameter-value Stopped"
+    quoted = quote(resource)
+    crm_resource = f"crm_resource --resource {quoted} --meta --set-parameter target-role --parameter-value Stopped"
     return (
         _for_shell(
-            incident, f"crm resource stop {r}", pcs_for(incident, "disable", resource), crm_resource, "interrupts"
+            incident, f"crm resource stop {quoted}", pcs_for(incident, "disable", resource), crm_resource, "interrupts"
         ),
     )
 
@@ -215,11 +220,11 @@ def manage(incident: Incident, resource: str) -> tuple[Command, ...]:
 
 
 def forget_failures(incident: Incident, resource: str | None = None) -> tuple[Command, ...]:
-    """Return the commands with which failures expire, for one resource or for all.
+    """Return the commands that set failure-timeout, for one resource or as the default.
 
     The time is in hours, and longer than any operation can take: otherwise a failure would expire while it continues.
     """
-    hours = f"{max(_FEWEST_HOURS, 2 * _longest_timeout_s(incident, resource) // _HOUR_S + 1)}h"
+    hours = f"{max(_MIN_FAILURE_TIMEOUT_HOURS, 2 * _longest_timeout_s(incident, resource) // _HOUR_S + 1)}h"
     if resource is None:
         return set_default(incident, "failure-timeout", hours)
     return set_meta(incident, resource, "failure-timeout", hours)

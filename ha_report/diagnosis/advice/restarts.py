@@ -25,18 +25,18 @@ if TYPE_CHECKING:
     from ha_report.placement.cluster_model import ClusterModel
 
 _MOST_NAMED = 8
-_UP = ("start", "promote")
+_ACTIVATING_ACTIONS = ("start", "promote")
 
 
 class _Restart(NamedTuple):
-    """The restart of a resource; of a group, clone or bundle that of all in it, or of a part."""
+    """The restart of a resource. For a group, clone or bundle, `whole` says whether all members restart."""
 
     resource: str
     whole: bool = True
 
 
-class _Cluster(NamedTuple):
-    """What a CIB says about restarts."""
+class _RestartGraph(NamedTuple):
+    """The restart dependencies that follow from a CIB."""
 
     follows: dict[_Restart, list[_Restart]]
     primitives: frozenset[str]
@@ -56,16 +56,16 @@ def _used_to_fence(incident: Incident) -> frozenset[str]:
 
 
 def restart_warning(incident: Incident, resource: str) -> Phrase | None:
-    """Return the sentence on what a change of a resource's parameters interrupts; None if it interrupts nothing."""
+    """Return a warning that lists the services interrupted by a parameter change, or None if there are none."""
     name = base_name(resource)
     if is_fence_device(incident, name):
-        return _of_fence_device(incident, name)
-    cluster = _cluster(incident)
-    if cluster is not None and name in cluster.stopped:
+        return _unfencing_warning(incident, name)
+    graph = _restart_graph(incident)
+    if graph is not None and name in graph.stopped:
         return None
-    is_known = cluster is not None and name in cluster.primitives
-    found = _dependents(cluster, name) if cluster and is_known else _later_in_group(incident, name)
-    others = list(islice(found, _MOST_NAMED + 1))
+    is_known = graph is not None and name in graph.primitives
+    dependents = _dependents(graph, name) if graph and is_known else _later_in_group(incident, name)
+    others = list(islice(dependents, _MOST_NAMED + 1))
     if not is_known or len(others) > _MOST_NAMED:
         names: str = Phrase(
             "{resources}, with all dependent resources", resources=listed([name, *others[:_MOST_NAMED]])
@@ -78,7 +78,7 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
     )
 
 
-def _of_fence_device(incident: Incident, device: str) -> Phrase | None:
+def _unfencing_warning(incident: Incident, device: str) -> Phrase | None:
     """Return the warning for a device that unfences; the restart of any other device interrupts no service."""
     configured = resource_of(incident, device)
     provides = configured.meta.get("provides") if configured else None
@@ -96,21 +96,21 @@ def _later_in_group(incident: Incident, name: str) -> Iterator[str]:
             yield from group.children[group.children.index(name) + 1 :]
 
 
-def _dependents(cluster: _Cluster, name: str) -> Iterator[str]:
-    """Yield the running resources that restart with one, the nearest first."""
+def _dependents(graph: _RestartGraph, name: str) -> Iterator[str]:
+    """Yield the running resources that restart together with `name`, nearest first."""
     seen, waiting = {_Restart(name)}, deque([_Restart(name)])
     while waiting:
-        for restart in cluster.follows.get(waiting.popleft(), ()):
-            if restart not in seen and restart.resource not in cluster.stopped:
+        for restart in graph.follows.get(waiting.popleft(), ()):
+            if restart not in seen and restart.resource not in graph.stopped:
                 seen.add(restart)
                 waiting.append(restart)
-                if restart.whole and restart.resource in cluster.primitives:
+                if restart.whole and restart.resource in graph.primitives:
                     yield restart.resource
 
 
 @per_incident
-def _cluster(incident: Incident) -> _Cluster | None:
-    """Return what the newest CIB says, or else one without the state of nodes; None if there is none."""
+def _restart_graph(incident: Incident) -> _RestartGraph | None:
+    """Build the graph from the newest CIB, preferably one with a status section; None without a CIB."""
     state = latest(incident)
     is_current = state is not None and state.time_us is None
     if state is None:
@@ -125,11 +125,11 @@ def _cluster(incident: Incident) -> _Cluster | None:
     instances = [part for top in moment.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
     names = frozenset(base_name(part.id) for part in instances)
     active = {base_name(part.id) for part in instances if part.active_on}
-    return _Cluster(dict(follows), names, names - active if is_current else frozenset())
+    return _RestartGraph(dict(follows), names, names - active if is_current else frozenset())
 
 
 def _by_structure(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
-    """Yield each restart with one that follows from it, by groups, clones, bundles, and remote or guest nodes."""
+    """Yield the (restart, resulting restart) pairs implied by groups, clones, bundles, and remote or guest nodes."""
     for resource in (part for top in moment.resources for part in top.walk()):
         name = base_name(resource.id)
         yield _Restart(name), _Restart(name, whole=False)
@@ -145,7 +145,12 @@ def _by_structure(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
 
 
 def _by_order(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
-    """Yield the same by mandatory orders; a colocation alone restarts nothing."""
+    """Yield the (restart, resulting restart) pairs implied by mandatory orders. A colocation alone restarts nothing."""
     for order in moment.orders:
-        if order.symmetrical and len(order.first) == 1 and order.first_action in _UP and order.then_action in _UP:
+        if (
+            order.symmetrical
+            and len(order.first) == 1
+            and order.first_action in _ACTIVATING_ACTIONS
+            and order.then_action in _ACTIVATING_ACTIONS
+        ):
             yield _Restart(base_name(order.first[0].id), whole=False), _Restart(base_name(order.then.id))

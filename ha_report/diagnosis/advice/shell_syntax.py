@@ -1,4 +1,4 @@
-"""Parts that the commands of crm and pcs share.
+"""Building blocks for crm and pcs commands.
 
 Sources: pcs/cli/routing/stonith.py and check_is_not_stonith() of pcs 0.9 to 0.12.
 """
@@ -22,7 +22,7 @@ def for_each_shell(incident: Incident, crm: str, pcs: str, warning: str | None =
 
 
 def pcs_for(incident: Incident, verb: str, resource: str, subject: str | None = None) -> str:
-    """Return the beginning of a command of pcs for a resource, which can be a fence device; `subject` replaces its id."""
+    """Return the start of a pcs command for a resource or fence device. `subject` is used instead of its id."""
     version = package_version(incident, "pcs")
     has_verb = verb == "update" or (version >= _STONITH_META if version else has_pacemaker(incident, 3))
     noun = "stonith" if has_verb and is_fence_device(incident, resource) else "resource"
@@ -30,5 +30,5 @@ def pcs_for(incident: Incident, verb: str, resource: str, subject: str | None = 
 
 
 def settings(options: dict[str, str]) -> str:
-    """Return options as words "name=value"."""
+    """Format options as shell-quoted "name=value" arguments."""
     return " ".join(quote(f"{name}={value}") for name, value in options.items())

@@ -1,4 +1,4 @@
-"""Makes sentences and commands of the steps in a symptom's remedy, for the cluster at hand."""
+"""Expands the steps of a symptom's remedy into sentences and commands for this cluster."""
 
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -11,13 +11,13 @@ from ha_report.translation import Phrase
 
 
 def lines_of(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
-    """Yield the steps of a row with their names filled in.
+    """Yield a symptom's steps with their placeholders filled in.
 
-    Commands with an unknown name are left out, and so are sentences that only lead to such commands.
+    A command with a missing value is omitted, and so is a sentence that introduces only such commands.
     """
     introduction: tuple[str, ...] = ()
     for step in steps:
-        lines = tuple(_lines(incident, step, names))
+        lines = tuple(_expand_step(incident, step, names))
         if isinstance(step, str) and not isinstance(step, Command):
             introduction = lines if step.endswith(":") else ()
             yield from () if introduction else lines
@@ -27,13 +27,13 @@ def lines_of(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]
 
 
 def command_of(step: CommandStep | Shell) -> Command:
-    """Return the command of a step, with its names in braces."""
+    """Return the command of a step, with its placeholders unfilled."""
     return Command(*(commands()[step.name] if isinstance(step, CommandStep) else step))
 
 
-def _lines(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable[str]:
+def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable[str]:
     if isinstance(step, Advice):
-        return _advised(incident, step, names)
+        return _call_advice(incident, step, names)
     if isinstance(step, CommandStep | Shell):
         return command_of(step).for_each_disk(names)
     if isinstance(step, Command):
@@ -41,8 +41,8 @@ def _lines(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable
     return (Phrase(step, **{name: value for name, value in names.items() if value}),)
 
 
-def _advised(incident: Incident, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
-    """Return what a function of this package advises; nothing if a name in its arguments is not known."""
+def _call_advice(incident: Incident, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
+    """Call the advice function that a step names. The result is empty if an argument has a missing value."""
     values = [filled_in(argument, real(names)) for argument in step.arguments]
     lines = None if None in values else getattr(advice, step.function)(incident, *values)
     return (lines,) if isinstance(lines, str) else lines or ()

@@ -1,4 +1,4 @@
-"""Finds the tools of a cluster and their versions, which decide about the syntax of commands."""
+"""Detects a cluster's tools and their versions, which determine the syntax of commands."""
 
 import re
 from typing import Literal
@@ -20,9 +20,9 @@ _BEFORE_SYSTEMD = when_used(
     r"|Debian\D*[5-7]\b|Ubuntu 1[0-4]\."
 )
 # Pacemaker 2.0 renamed its daemons.
-_DAEMONS_OF_1 = ("crmd", "pengine", "lrmd", "stonith-ng", "stonithd", "attrd", "cib")
-_DAEMONS_OF_2 = "pacemaker-"
-_BESIDE_COROSYNC = ("corosync", "kernel", "systemd", "pmxcfs")
+_VERSION_1_DAEMONS = ("crmd", "pengine", "lrmd", "stonith-ng", "stonithd", "attrd", "cib")
+_VERSION_2_DAEMON_PREFIX = "pacemaker-"
+_NON_PACEMAKER_PROGRAMS = ("corosync", "kernel", "systemd", "pmxcfs")
 _STATUS = "crm_mon-text"
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
@@ -89,7 +89,7 @@ def package_manager(incident: Incident) -> str | None:
 @per_incident
 def has_systemd(incident: Incident) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
-    corosync = _numbers(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")
+    corosync = _parse_version(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")
     stack = (incident.cluster.stack or "").lower()
     return not (
         is_heartbeat(incident)
@@ -103,13 +103,17 @@ def has_systemd(incident: Incident) -> bool:
 
 @per_incident
 def runs_pacemaker(incident: Incident) -> bool | None:
-    """Say whether the cluster runs Pacemaker; None if the files show corosync alone, which is also part of other clusters."""
+    """Say whether the cluster runs Pacemaker.
+
+    Return None if the files show only corosync, which other stacks also use.
+    """
     if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):
         return True
     programs = _programs(incident)
-    if not all((program or "").startswith(_BESIDE_COROSYNC) for program in programs):
+    if not all((program or "").startswith(_NON_PACEMAKER_PROGRAMS) for program in programs):
         return True
-    if package_version(incident, "corosync") or "pmxcfs" in programs:  # a list of packages without it, or Proxmox VE
+    # Pacemaker is not installed, or this is Proxmox VE.
+    if package_version(incident, "corosync") or "pmxcfs" in programs:
         return False
     return None if any((program or "").startswith("corosync") for program in programs) else True
 
@@ -123,23 +127,31 @@ def _programs(incident: Incident) -> tuple[str | None, ...]:
 def package_version(incident: Incident, package: str) -> tuple[int, ...]:
     """Return the version of a package as numbers, such as (0, 10, 8); empty if it is not known."""
     versions = (file.facts.packages.get(package) for file in incident.facts if isinstance(file.facts, VersionFacts))
-    return next((_numbers(version.version) for version in versions if version is not None), ())
+    return next((_parse_version(version.version) for version in versions if version is not None), ())
 
 
 def pacemaker_version(incident: Incident) -> tuple[int, ...]:
     """Return the version of Pacemaker as numbers, such as (2, 1, 5); empty if it is not known."""
-    return _numbers(incident.cluster.versions.get("pacemaker") or "") or package_version(incident, "pacemaker")
+    return _parse_version(incident.cluster.versions.get("pacemaker") or "") or package_version(incident, "pacemaker")
 
 
 def has_pacemaker(incident: Incident, *version: int) -> bool:
-    """Say whether Pacemaker is of `version` or later; if it is not known, the latest that has daemons of these names."""
+    """Say whether Pacemaker is at least `version`.
+
+    If the version is unknown, assume the latest that fits the daemons' names.
+    """
     if known := pacemaker_version(incident):
         return known >= version
     programs = _programs(incident)
     daemon = next(
-        (name for name in programs if name and (name in _DAEMONS_OF_1 or name.startswith(_DAEMONS_OF_2))), None
+        (
+            name
+            for name in programs
+            if name and (name in _VERSION_1_DAEMONS or name.startswith(_VERSION_2_DAEMON_PREFIX))
+        ),
+        None,
     )
-    return daemon not in _DAEMONS_OF_1 or version < (2,)
+    return daemon not in _VERSION_1_DAEMONS or version < (2,)
 
 
 def is_1_0(incident: Incident) -> bool:
@@ -148,11 +160,11 @@ def is_1_0(incident: Incident) -> bool:
 
 
 def is_heartbeat(incident: Incident) -> bool:
-    """Say whether Heartbeat connects the nodes; its name comes with and without a capital letter."""
+    """Say whether the cluster stack is Heartbeat."""
     return (incident.cluster.stack or "").lower() == "heartbeat"
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def _parse_version(version: str) -> tuple[int, ...]:
     """Return the numbers of a version such as "1:1.1.23-1.el7", without the epoch and the package's release."""
     found = re.match(r"(?:\d+:)?(\d{1,6}(?:\.\d{1,6})*)", version)
     return tuple(int(number) for number in found[1].split(".")) if found else ()

@@ -1,4 +1,4 @@
-"""Ties claims to the state: which of the resources that are down at the end of the files each claim explains."""
+"""Determines which claims explain the resources that are down at the end of the files."""
 
 from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
@@ -15,7 +15,7 @@ _NEEDS_CONNECTION = ("remote-offline", "guest-offline")
 
 
 def with_outages(incident: Incident, finding: Finding) -> Finding:
-    """Return a claim with the outages that it explains: those of its resources, and those whose chain leads to it."""
+    """Record the outages that a claim explains: of its own resources, and of resources that are waiting because of it."""
     claim, down = finding.claim, unintended_outages(incident)
     if not down or claim.over_us is not None or claim.depth >= Depth.QUOTATION or claim.is_about_future:
         return finding
@@ -44,14 +44,14 @@ def _ran_since(incident: Incident, finding: Finding) -> bool:
 
 @per_incident
 def _waiting_for(incident: Incident) -> dict[object, set[str]]:
-    """Return the resources that are down, by the failed resources, lost nodes and lines of daemons in their chains."""
-    found: dict[object, set[str]] = {}
+    """Map each failed resource, lost node or daemon's log line to the resources that are down because of it."""
+    waiting: dict[object, set[str]] = {}
     for name, links in outage_chains(incident).items():
         for link in links:
             if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
-                found.setdefault(link.node, set()).add(name)
+                waiting.setdefault(link.node, set()).add(name)
             elif link.kind == "daemon-problem":
-                found.setdefault((link.file, link.line), set()).add(name)
+                waiting.setdefault((link.file, link.line), set()).add(name)
             elif is_after_failure(link):
-                found.setdefault(link.resource, set()).add(name)
-    return found
+                waiting.setdefault(link.resource, set()).add(name)
+    return waiting

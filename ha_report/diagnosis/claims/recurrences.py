@@ -1,4 +1,4 @@
-"""Makes one finding of the claims on the same fault: it came back, or several nodes report it."""
+"""Merges claims about the same fault into one finding, if the fault recurred or several nodes report it."""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
@@ -21,49 +21,57 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
-Merged = tuple[Finding, list[Edge]]  # the claim that stays, and an edge from it to each of the others
+Merged = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
 
 
 def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Merged]:
-    """Yield each fault that has several claims.  The latest stays, as it tells the present."""
-    known = failures(incident)
+    """Yield a merged claim for each fault with several claims.
+
+    The latest is kept, since it reflects the current state.
+    """
+    all_failures = failures(incident)
     failed = {
-        number: [known[each] for each in sorted(own)] if finding.resource and finding.time else []
-        for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True)
+        number: [all_failures[each] for each in sorted(failure_numbers)] if finding.resource and finding.time else []
+        for (number, finding), failure_numbers in zip(
+            claims.items(), failures_of_each(incident, claims.values()), strict=True
+        )
     }
     groups: dict[Hashable, list[int]] = defaultdict(list)
-    for number in sorted(claims, key=lambda number: _order(claims[number], number)):
-        fault = _fault_of(incident, claims[number], failed[number], rules[claims[number].rule])
-        same = groups[fault] if fault else []
-        if not _stands_apart(claims[number], claims, same, has_failures=bool(failed[number])):
-            same.append(number)
+    for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
+        fault = _fault_key(incident, claims[number], failed[number], rules[claims[number].rule])
+        group = groups[fault] if fault else []
+        if not _is_kept_separate(claims[number], claims, group, has_failures=bool(failed[number])):
+            group.append(number)
     for *earlier, latest in groups.values():
         if earlier:
             merged = _merged(claims[latest], [claims[number] for number in earlier])
-            every = [failure for number in (*earlier, latest) for failure in failed[number]]
-            yield _with_cleanups(incident, merged, every), [Edge(latest, Relation.RECURS, number) for number in earlier]
+            merged_failures = [failure for number in (*earlier, latest) for failure in failed[number]]
+            yield (
+                _with_cleanups(incident, merged, merged_failures),
+                [Edge(latest, Relation.RECURS, number) for number in earlier],
+            )
 
 
-def _order(finding: Finding, number: int) -> tuple[int, int]:
-    """Return the key by which the claim that stays is last.  Of the nodes that report one message, that is the first."""
+def _sort_key(finding: Finding, number: int) -> tuple[int, int]:
+    """Return a sort key that puts the claim to keep last. If several nodes report a message, the first is kept."""
     if finding.time is None or finding.claim.topic is Topic.MESSAGE:
         return 0, -number
     return microseconds(finding.time), number
 
 
-def _stands_apart(finding: Finding, claims: Claims, same: Sequence[int], *, has_failures: bool) -> bool:
-    """Say whether a rule would have joined a claim with one of `same` if they were alike.
+def _is_kept_separate(finding: Finding, claims: Claims, group: Sequence[int], *, has_failures: bool) -> bool:
+    """Say whether the rule deliberately kept a claim separate from the claims in `group`.
 
-    It joins the equal messages of a node, and equal failures without a long pause between them.
+    Rules already merge a node's identical messages, and identical failures in quick succession.
     """
     if finding.claim.topic is Topic.MESSAGE and not has_failures:
-        return any(claims[number].node == finding.node for number in same)
-    before = claims[same[-1]].time if same and has_failures else None
+        return any(claims[number].node == finding.node for number in group)
+    before = claims[group[-1]].time if group and has_failures else None
     return bool(before and finding.time and finding.time - before <= timedelta(microseconds=FAILURES_APART))
 
 
-def _fault_of(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
-    """Return what is equal in all claims on one fault; None for a claim that cannot recur."""
+def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
+    """Return a key shared by all claims about the same fault, or None if the claim cannot recur."""
     subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
     if failed:
         return subject, cause_of(finding), frozenset((failure.operation, failure.rc) for failure in failed)
@@ -80,7 +88,7 @@ def _fault_of(incident: Incident, finding: Finding, failed: Sequence[Failure], r
 
 
 def _merged(latest: Finding, earlier: Sequence[Finding]) -> Finding:
-    """Return a claim that also explains the facts of earlier ones, so that its impact says how often they happened."""
+    """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
     facts = tuple(dict.fromkeys(fact for each in (latest, *earlier) for fact in each.claim.facts))
     nodes = [each.node for each in reversed(earlier) if each.node and each.node != latest.node and not facts]
     if nodes:
@@ -99,11 +107,11 @@ def _merged(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     )
 
 
-def _with_cleanups(incident: Incident, finding: Finding, every: Sequence[Failure]) -> Finding:
+def _with_cleanups(incident: Incident, finding: Finding, merged_failures: Sequence[Failure]) -> Finding:
     """Return a claim with the clean-ups that its earlier failures still need."""
     if CLEAN_UP not in finding.remedy:
         return finding
-    own = (failure for failure in every if failure.resource == every[-1].resource)
-    missing = (command for command in cleanups(incident, own) if command not in finding.remedy)
-    place = finding.remedy.index(CLEAN_UP) + 1
-    return finding._replace(remedy=(*finding.remedy[:place], *missing, *finding.remedy[place:]))
+    resource_failures = (failure for failure in merged_failures if failure.resource == merged_failures[-1].resource)
+    missing = (command for command in cleanups(incident, resource_failures) if command not in finding.remedy)
+    index = finding.remedy.index(CLEAN_UP) + 1
+    return finding._replace(remedy=(*finding.remedy[:index], *missing, *finding.remedy[index:]))

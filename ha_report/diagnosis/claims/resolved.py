@@ -1,4 +1,4 @@
-"""Claims that the state at the end of the files settles: their trouble has ended, or has done no harm."""
+"""Marks claims as ended or harmless, based on the state at the end of the files."""
 
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
@@ -14,7 +14,7 @@ from ha_report.placement.intended_stops import present_state
 
 
 def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
-    """Return a claim as a notice if its trouble has interrupted nothing."""
+    """Downgrade a claim to a notice if no service was interrupted."""
     if _is_repaired_probe(incident, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(topic=Topic.OLD_RECORD))
     if _is_noise(incident, finding):
@@ -23,13 +23,13 @@ def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
 
 
 def settled(incident: Incident, finding: Finding) -> Finding:
-    """Return a claim with its end if a vote, ticket or connection is back."""
+    """Set a claim's end time if the lost quorum vote, ticket or remote connection has been restored."""
     if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
         return finding
-    own = (
+    problems = (
         each for each in daemon_problems(incident) if (each.symptom.id, each.node) == (finding.symptom, finding.node)
     )
-    ends = [_recovery_us(incident, problem) or 0 for problem in own]
+    ends = [_recovery_us(incident, problem) or 0 for problem in problems]
     return finding._replace(claim=finding.claim._replace(over_us=max(ends))) if ends and all(ends) else finding
 
 
@@ -46,18 +46,18 @@ def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
 
 
 def _is_noise(incident: Incident, finding: Finding) -> bool:
-    """Say whether a claim only quotes unknown messages from the bundle of a cluster that worked on, and is well."""
+    """Say whether a claim only quotes unrecognized messages from the bundle of a healthy cluster."""
     if finding.claim.depth != Depth.QUOTATION or any(not failure.is_probe for failure in failures(incident)):
         return False
     if not all(line.file in incident.gathered for line in finding.evidence):
         return False
     state = present_state(incident)
-    is_overtaken = bool(state.stopped_as_configured) or is_quotation_overtaken(incident, finding)
-    return state.has_status and not state.has_trouble and is_overtaken
+    has_recovered = bool(state.stopped_as_configured) or is_quotation_overtaken(incident, finding)
+    return state.has_status and not state.has_trouble and has_recovered
 
 
 def _recovery_us(incident: Incident, problem: DaemonProblem) -> int | None:
-    """Return by when the quorum device voted, the ticket was held or the remote node was connected again."""
+    """Return the time by which the quorum device's vote, the ticket or the remote connection was restored."""
     if problem.last_us is None or problem.events[-1].file not in incident.gathered:
         return None
     if "corosync-qdevice" in problem.symptom.programs and problem.symptom.needs_network:

@@ -1,4 +1,4 @@
-"""What a claim is about: the resources and nodes that it affects, and the failed operations that it explains."""
+"""Finds the resources and nodes that a claim affects, and the failed operations that it explains."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -20,18 +20,18 @@ from ha_report.incident.results.finding import Finding, Topic
 
 
 def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:
-    """Return the resources of a claim, those that were lost with its node, and all that wait for one of them."""
+    """Return a claim's resources, the resources lost with its node, and their dependents."""
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
-        names |= _lost_with(incident, finding.node)
+        names |= _resources_lost_with(incident, finding.node)
     return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)})
 
 
-def _lost_with(incident: Incident, node: str) -> set[str]:
+def _resources_lost_with(incident: Incident, node: str) -> set[str]:
     return {
         name
-        for name, places in history_of(incident).periods.items()
-        if any(period.cause == PeriodCause.LOST_NODE for period in places.get(node, ())[-1:])
+        for name, periods_by_node in history_of(incident).periods.items()
+        if any(period.cause == PeriodCause.LOST_NODE for period in periods_by_node.get(node, ())[-1:])
     }
 
 
@@ -51,7 +51,10 @@ def has_cost_a_node(incident: Incident, finding: Finding) -> bool:
 
 
 def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
-    """Return for each finding the numbers of the failures that it explains: an error does if it quotes one of their lines."""
+    """Return the indexes of the failures that each finding explains.
+
+    An error explains a failure if it quotes one of its lines.
+    """
     by_line: dict[Source, list[int]] = defaultdict(list)
     for number, failure in enumerate(failures(incident)):
         for source in failure.sources:
@@ -67,11 +70,11 @@ def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[fr
 
 def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[Failure]:
     """Return the failures that one of `findings` explains."""
-    known = failures(incident)
-    return {known[number] for numbers in failures_of_each(incident, findings) for number in numbers}
+    all_failures = failures(incident)
+    return {all_failures[number] for numbers in failures_of_each(incident, findings) for number in numbers}
 
 
 def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
-    """Say whether the findings are only notices; advice on the configuration is no answer to a log without a status, either."""
+    """Say whether the findings are only notices. Without a status output, configuration risks count as notices too."""
     ignored = None if incident.snapshots else Topic.RISK
     return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)

@@ -1,4 +1,4 @@
-"""How rules tell facts: in a headline, or as a part of the cause.  The words, and every time, are those of the facts."""
+"""Lets rules state facts in a title or as part of a finding. The wording and the times come from the facts."""
 
 from collections.abc import Iterable
 
@@ -14,15 +14,15 @@ from ha_report.translation import Phrase
 _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
 
 
-def headline(incident: Incident, fact: Fact, why: str | None = None) -> Phrase:
-    """Return a title of a fact and the clause on its cause.  The time is left out where it would make the title too long."""
-    title = with_reason(began(incident, [fact]).text, why)
-    return title if len(title) <= _LONGEST_WITH_TIME else with_reason(began(incident, [fact], None).text, why)
+def headline(incident: Incident, fact: Fact, cause: str | None = None) -> Phrase:
+    """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
+    title = with_reason(began(incident, [fact]).text, cause)
+    return title if len(title) <= _LONGEST_WITH_TIME else with_reason(began(incident, [fact], None).text, cause)
 
 
-def with_reason(title: Phrase, why: str | None) -> Phrase:
-    """Return a title with the clause on its cause, if there is one."""
-    return Phrase("{title}: {why}", title=title, why=why) if why else title
+def with_reason(title: Phrase, cause: str | None) -> Phrase:
+    """Append the cause to a title, if there is one."""
+    return Phrase("{title}: {why}", title=title, why=cause) if cause else title
 
 
 def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
@@ -32,18 +32,18 @@ def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect 
 
 
 def end_parts(facts: Iterable[Fact]) -> list[Part]:
-    """Return a part of the impact for each fact that has ended."""
+    """Return an impact statement for each fact that has ended."""
     statements = filter(None, (ended([fact]) for fact in facts))
     return [Part(Aspect.IMPACT, each.sentence, facts=each.facts) for each in statements]
 
 
 def ids_of(*facts: Fact | None) -> tuple[str, ...]:
-    """Return the ids for a claim.  A fact on a node that is known only by its number is not listed, and has none."""
+    """Return the distinct ids of the facts. A fact about a node that is known only by its number has no id."""
     return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
 
 
 def until_fenced(incident: Incident, node: str) -> Part:
-    """Return what it means that a node waits to be fenced, with the resources that a status shows there."""
+    """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(
         "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
         resources=some(waiting_resources(incident, node)),

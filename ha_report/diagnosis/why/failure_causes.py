@@ -1,4 +1,4 @@
-"""Adds to the answers of `why` what made a resource fail, where a failure keeps it from a node."""
+"""Adds the cause of a failure to the answers of `ha-report why`, where that failure keeps a resource off a node."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from ha_report.translation import Phrase
 def with_failure_causes(
     incident: Incident, answers: Iterable[PlacementAnswer], until_us: int | None
 ) -> list[PlacementAnswer]:
-    """Return the answers with the cause of the last failure up to `until_us` below each reason that is a failure."""
+    """Attach the cause of the latest failure up to `until_us` to each reason that results from a failure."""
 
     def explained(reason: Reason) -> Reason:
         if reason.because:
@@ -50,7 +50,7 @@ def _cause(incident: Incident, reason: Reason, until_us: int | None) -> str | No
 
 @per_incident
 def _titles(incident: Incident) -> dict[int, str]:
-    """Return for the number of each failure the title of the first finding that explains it."""
+    """Map the index of each failure to the title of the first finding that explains it."""
     findings = findings_of(incident)
     explained = list(zip(findings, failures_of_each(incident, findings), strict=True))
     return {number: finding.title for finding, numbers in reversed(explained) for number in numbers}

@@ -1,4 +1,4 @@
-"""Answers for each resource and node whether it runs there, and why: what `ha-report why` says, as rows for the reports."""
+"""Builds the answers of `ha-report why` for the reports: whether each resource can run on each node, and why."""
 
 from collections.abc import Iterable, Iterator
 
@@ -21,13 +21,13 @@ from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Rea
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-# Pairs of resource and node that are explained: a hundred of them take ten milliseconds on the page.
-FEW_ANSWERS = 300  # up to this, all; beyond it, only resources that are held back
+# Limits on the resource-node pairs that are explained. A hundred pairs add ten milliseconds to the page.
+FEW_ANSWERS = 300  # above this, only resources that are held back are explained
 MOST_ANSWERS = 800
 
 
 def answers_of(incident: Incident) -> ClusterAnswers | None:
-    """Return the answers for the newest CIB; None if no file has one with the state of the nodes."""
+    """Return the answers for the newest CIB, or None if no CIB has a status section."""
     state = latest(incident)
     if state is None:
         return None
@@ -54,7 +54,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
 
 
 def present_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
-    """Return the answers for the newest CIB; where a resource may run, with what the node's facts show to be in its way."""
+    """Update the answers to the end of the files, and add faults that would prevent a start on an allowed node."""
     present = (
         answer._replace(reasons=tuple(followed(incident, reason) for reason in answer.reasons))
         for answer in up_to_date(incident, answers)

@@ -1,4 +1,4 @@
-"""The commands that change what keeps a resource from a node."""
+"""Provides a remedy for each reason that can keep a resource off a node."""
 
 from collections.abc import Callable, Iterable
 
@@ -38,7 +38,7 @@ _Remedy = Callable[["Incident", "Reason"], Iterable[str]]
 
 
 def remedies(incident: Incident, reason: Reason) -> tuple[str, ...]:
-    """Return sentences and commands that remove a reason; of one that lies in another resource, those for its cause."""
+    """Return the steps that remove a reason. If it has no remedy of its own, use the remedy of its cause."""
     for link in links_of(reason):
         if link.steps:
             return for_this_cluster(incident, link.steps)
@@ -96,7 +96,7 @@ def _without_quorum(incident: Incident, _reason: Reason) -> Iterable[str]:
         yield QUORUM
 
 
-def _lost_for_good(incident: Incident, reason: Reason) -> Iterable[str]:
+def _unfenced_node(incident: Incident, reason: Reason) -> Iterable[str]:
     if incident.cluster.quorum is False:
         return _without_quorum(incident, reason)
     return confirm_off(incident, _node(reason))
@@ -140,7 +140,7 @@ def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield from set_property(incident, "symmetric-cluster", "true")
 
 
-def _locked(incident: Incident, reason: Reason) -> Iterable[str]:
+def _shutdown_lock(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield how to end a shutdown lock (Pacemaker Explained, "shutdown-lock")."""
     yield Phrase(
         "If {node} will not be back soon, release the lock. The cluster then uses another node:", node=_node(reason)
@@ -190,8 +190,8 @@ _REMEDIES: dict[str, _Remedy] = {
     "node-standby": _end_standby,
     "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),
     "node-lost": lambda incident, _reason: (Phrase("Check the result of its fencing:"), fencing_history(incident)),
-    "node-lost-for-good": _lost_for_good,
-    "waits-for-fencing": _lost_for_good,
+    "node-lost-for-good": _unfenced_node,
+    "waits-for-fencing": _unfenced_node,
     "disabled": lambda incident, reason: start(incident, _resource(reason)),
     "stop-all": lambda incident, _reason: set_property(incident, "stop-all-resources", "false"),
     "maintenance-mode": lambda incident, _reason: set_property(incident, "maintenance-mode", "false"),
@@ -209,7 +209,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "promotion-ban": _promotion_ban,
     "clone-max": _more_instances,
     "opt-in": _opt_in,
-    "shutdown-lock": _locked,
+    "shutdown-lock": _shutdown_lock,
     "order-loop": _order_loop,
     "health": _health,
     "capacity": _capacity,
