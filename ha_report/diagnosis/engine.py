@@ -21,6 +21,7 @@ from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 
 
 class Diagnosis(NamedTuple):
@@ -109,7 +110,7 @@ def _found_cause_first(incident: Incident, claims: graph.Claims, ranks: dict[int
     for number, rank in ranks.items():
         finding = claims[number]
         is_as_urgent = rank._replace(confidence=0, time_us=0) == ranks[first]._replace(confidence=0, time_us=0)
-        has_cause = finding.claim.depth == Depth.CAUSE and finding.confidence in ("certain", "likely")
+        has_cause = finding.claim.depth == Depth.CAUSE and finding.confidence in (CERTAIN, LIKELY)
         if is_as_urgent and has_cause and not resources.isdisjoint(affected_resources(incident, finding)):
             return {number: rank} | ranks
     return ranks

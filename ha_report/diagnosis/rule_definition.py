@@ -6,11 +6,7 @@ from typing import Any, NamedTuple
 from ha_report.diagnosis.advice import watch
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.knowledge.model import OPEN_CAUSE
-
-__all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "rule", "with_shown_confidence"]
-
-CONFIDENCES = ("certain", "likely", "possible")
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 
 
 class Rule(NamedTuple):
@@ -45,11 +41,6 @@ def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]
     return lambda find: Rule(name, find, **traits)
 
 
-def rank_of(confidence: str) -> int:
-    """Return a sort key, the surest first; a proved failure ranks first even if its cause is open."""
-    return CONFIDENCES.index("certain" if confidence == OPEN_CAUSE else confidence)
-
-
 def with_shown_confidence(finding: Finding) -> Finding:
     """Return a finding with the confidence in its cause, as reports show it."""
-    return finding._replace(confidence="likely") if finding.confidence == OPEN_CAUSE else finding
+    return finding._replace(confidence=LIKELY) if finding.confidence == CAUSE_UNKNOWN else finding

@@ -8,10 +8,11 @@ from itertools import pairwise
 from ha_report.diagnosis.claims.ranking import SEVERITIES, Rank
 from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.engine import Diagnosis
-from ha_report.diagnosis.rule_definition import CONFIDENCES, with_shown_confidence
+from ha_report.diagnosis.rule_definition import with_shown_confidence
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Finding
+from ha_report.knowledge.confidence import CONFIDENCES
 from ha_report.times import utc
 
 
@@ -29,8 +30,8 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_word(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
-        for basis, status, clause, is_chosen in finding.claim.tested:
-            yield f"  hypothesis: {status.lower().replace('_', ' ')}, {basis}{', chosen' * is_chosen}: {clause}"
+        for basis, confidence, clause, is_chosen in finding.claim.tested:
+            yield f"  hypothesis: {confidence}, {basis}{', chosen' * is_chosen}: {clause}"
         yield from (f"  edge: {edge}" for edge in edges[number])
         if number in places:
             rank = diagnosis.ranks[number]

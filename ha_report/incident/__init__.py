@@ -1,1 +1,1 @@
-"""What is known of one cluster's incident: events, operations, placement, nodes, fencing, configuration."""
+"""The data model of one cluster's incident: events, operations, history, nodes, fencing and configuration."""

@@ -27,7 +27,7 @@ _ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "acti
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
     """Build the incident from `readings`.
 
-    The window applies to the time of a failure, and not to its reports: the scheduler repeats a failure much later.
+    A failure is filtered by its own time, not by the time of its reports: the scheduler repeats them much later.
     """
     name_nodes_alike(readings)
     snapshots = sorted(readings.snapshots, key=_by_age)
@@ -80,7 +80,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
 
 
 def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
-    """Set the nodes, resources and attributes of an incident to what its history has for the end of the files."""
+    """Set the nodes, resources and attributes of the incident to their last known state."""
     name_clone_members(incident)
     add_failed_and_inactive(incident)
     incident.strangers = strangers_among(incident)
@@ -101,8 +101,8 @@ def _by_time(event: Event) -> tuple[bool, int, str, int]:
 def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:
     """Order snapshots by time; within a second, the one that shows the state best comes last."""
     best_last = ("cib", "crm_mon-text", "crm_mon-xml")
-    place = best_last.index(snapshot.format) if snapshot.format in best_last else 0
-    return snapshot.time_us is not None, snapshot.time_us or 0, place, snapshot.file
+    rank = best_last.index(snapshot.format) if snapshot.format in best_last else 0
+    return snapshot.time_us is not None, snapshot.time_us or 0, rank, snapshot.file
 
 
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
@@ -127,19 +127,20 @@ def period_of(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[i
 
 def _cluster(snapshots: list[Snapshot], events: Sequence[Event], programs: Collection[str]) -> ClusterFacts:
     """Return the cluster's facts: each from the latest snapshot that has it, else from the logs."""
-    shown = [snapshot.cluster for snapshot in reversed(snapshots)]
-    quorum = next((cluster.quorum for cluster in shown if cluster.quorum is not None), None)
+    newest_first = [snapshot.cluster for snapshot in reversed(snapshots)]
+    quorum = next((cluster.quorum for cluster in newest_first if cluster.quorum is not None), None)
     return ClusterFacts(
-        name=next((cluster.name for cluster in shown if cluster.name), None),
-        stack=next((cluster.stack for cluster in shown if cluster.stack), None) or _stack(events, programs),
-        dc=next((cluster.dc for cluster in shown if cluster.dc), None) or _dc(events),
+        name=next((cluster.name for cluster in newest_first if cluster.name), None),
+        stack=next((cluster.stack for cluster in newest_first if cluster.stack), None) or _stack(events, programs),
+        dc=next((cluster.dc for cluster in newest_first if cluster.dc), None) or _dc(events),
         quorum=_quorum(events) if quorum is None else quorum,
-        versions=_versions(events) | {name: each for cluster in shown[::-1] for name, each in cluster.versions.items()},
+        versions=_versions(events)
+        | {name: version for cluster in newest_first[::-1] for name, version in cluster.versions.items()},
     )
 
 
 def _dc(events: Sequence[Event]) -> str | None:
-    """Return the last DC: the one that a node names, or that wrote what only a DC writes."""
+    """Return the last DC: the node that a log names as DC, or that logged a message that only a DC logs."""
     for event in reversed(events):
         if event.kind == "dc-set":
             return event.node
@@ -149,10 +150,10 @@ def _dc(events: Sequence[Event]) -> str | None:
 
 
 def _stack(events: Sequence[Event], programs: Collection[str]) -> str | None:
-    wrote = {event.program for event in events} | set(programs)
-    found = {layer for program, layer in _CLUSTER_LAYERS.items() if program in wrote}
-    found |= {event.value for event in events if event.kind == "stack-detected" and event.value is not None}
-    return found.pop() if len(found) == 1 else None
+    all_programs = {event.program for event in events} | set(programs)
+    stacks = {layer for program, layer in _CLUSTER_LAYERS.items() if program in all_programs}
+    stacks |= {event.value for event in events if event.kind == "stack-detected" and event.value is not None}
+    return stacks.pop() if len(stacks) == 1 else None
 
 
 def _quorum(events: Sequence[Event]) -> bool | None:
@@ -161,7 +162,7 @@ def _quorum(events: Sequence[Event]) -> bool | None:
 
 
 def _versions(events: Sequence[Event]) -> dict[str, str]:
-    """Return the versions by the words of each start: a line that was printed to a terminal names no program."""
+    """Return the versions in start-up messages.  The text identifies the program, as terminal output has no tag."""
     return {
         next((name for words, name in _STARTS.items() if words in event.text), "pacemaker"): event.value
         for event in events

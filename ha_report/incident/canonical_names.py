@@ -1,4 +1,4 @@
-"""Gives each node and each resource one name, where files of one incident have several for it."""
+"""Normalises the names of nodes and resources that differ between the files of an incident."""
 
 from collections.abc import Iterable, Iterator
 
@@ -13,19 +13,19 @@ _ADDRESS = when_used(r"[\d.:]+")
 
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:
-    """Return the node that each of `hosts` stands for, if it is a short or long name of exactly one, in any case."""
+    """Map each of `hosts` that is a short or long name of exactly one node to that node, ignoring case."""
     by_label = grouped(set(nodes), first_label)
     same = {host: by_label.get(first_label(host), []) for host in hosts}
     return {host: names[0] for host, names in same.items() if len(names) == 1 and host not in names}
 
 
 def first_label(name: str) -> str:
-    """Return what all names of a host have in common: syslog shortens them, and may change their case."""
+    """Return the short host name in lower case: syslog shortens names, and may change their case."""
     return name if _ADDRESS.fullmatch(name) else name.partition(".")[0].lower()
 
 
 def name_nodes_alike(readings: Readings) -> None:
-    """Give the nodes in logs and folders the names that statuses and configurations have for them."""
+    """Replace the node names from logs and folders with the spelling that statuses and configurations use."""
     nodes = {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
     nodes |= {name for file in readings.facts if isinstance(file.facts, Configuration) for name in file.facts.nodes}
     if not nodes:
@@ -35,18 +35,20 @@ def name_nodes_alike(readings: Readings) -> None:
     if not names:
         return
 
-    def named(host: str | None) -> str | None:
+    def canonical(host: str | None) -> str | None:
         return names.get(host or "", host)
 
-    readings.events = [event._replace(writer=named(event.writer), node=named(event.node)) for event in readings.events]
-    readings.records = [record._replace(node=named(record.node)) for record in readings.records]
-    readings.facts = [file._replace(node=named(file.node)) for file in readings.facts]
+    readings.events = [
+        event._replace(writer=canonical(event.writer), node=canonical(event.node)) for event in readings.events
+    ]
+    readings.records = [record._replace(node=canonical(record.node)) for record in readings.records]
+    readings.facts = [file._replace(node=canonical(file.node)) for file in readings.facts]
     for file in readings.inputs:
-        file.node = named(file.node)
+        file.node = canonical(file.node)
 
 
 def name_clone_members(incident: Incident) -> None:
-    """Replace the clones in statuses by what they run: crm_mon of Pacemaker 1.0 names only the clone."""
+    """Replace the clones in statuses with their primitives: crm_mon of Pacemaker 1.0 names only the clone."""
     for snapshot in incident.snapshots:
         if snapshot.format == "crm_mon-text":
             snapshot.resources = [row for state in snapshot.resources for row in _members(incident, snapshot, state)]

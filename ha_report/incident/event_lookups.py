@@ -14,32 +14,32 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.times import SECOND
 
-LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square
+LONGEST = 4096  # rules see no more characters, as some regexes take quadratic time
 OF_MACHINE = ("kernel", "systemd")
 END_OF_TIME = 1 << 62
-# If several files have the same message, the detail log has most of it.
+# If several files have the same message, prefer the more detailed log.
 _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
 _COMMON_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
 )  # fmt: skip
-_MESSAGE = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # is the same in all files
+_MESSAGE_KEY = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # equal in all files
 
 
 @per_incident
 def events_of(incident: Incident, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
-    places = sorted(chain.from_iterable(_places(incident).get(kind, ()) for kind in set(kinds)))
-    events = map(incident.event_rows.__getitem__, places)
-    return [event if len(event.text) <= LONGEST else _short(event) for event in events]
+    indexes = sorted(chain.from_iterable(_indexes_by_kind(incident).get(kind, ()) for kind in set(kinds)))
+    events = map(incident.event_rows.__getitem__, indexes)
+    return [event if len(event.text) <= LONGEST else _truncated(event) for event in events]
 
 
 @per_incident
-def _places(incident: Incident) -> dict[str, list[int]]:
+def _indexes_by_kind(incident: Incident) -> dict[str, list[int]]:
     kinds = [event.kind for event in incident.event_rows]
     return grouped(range(len(kinds)), kinds.__getitem__)
 
 
-def _short(event: Event) -> Event:
+def _truncated(event: Event) -> Event:
     """Return an event with its texts cut to LONGEST characters."""
     reason, value = event.reason and event.reason[:LONGEST], event.value and event.value[:LONGEST]
     return event._replace(text=event.text[:LONGEST], reason=reason, value=value)
@@ -58,7 +58,7 @@ def cluster_events(incident: Incident) -> list[Event]:
 
 
 def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:
-    """Return the events that stand on some lines, by their lines."""
+    """Return the events at `sources`, keyed by source."""
     lines = {source.line for source in sources if source}
     found = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
     return {source: event for source, event in found if source in sources}
@@ -66,7 +66,7 @@ def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[So
 
 def results_of(incident: Incident, resource: str) -> list[Event]:
     """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
-    return _of_resources(incident, "operation-result").get(resource, [])
+    return _events_by_resource(incident, "operation-result").get(resource, [])
 
 
 def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> list[Event]:
@@ -76,12 +76,14 @@ def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> l
 
 @per_incident
 def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    found = [event for name in resources for kind in kinds for event in _of_resources(incident, kind).get(name, ())]
+    found = [
+        event for name in resources for kind in kinds for event in _events_by_resource(incident, kind).get(name, ())
+    ]
     return sorted(found, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
 
 
 @per_incident
-def _of_resources(incident: Incident, kind: str) -> dict[str | None, list[Event]]:
+def _events_by_resource(incident: Incident, kind: str) -> dict[str | None, list[Event]]:
     return grouped(events_of(incident, kind), lambda event: event.resource and base_name(event.resource))
 
 
@@ -96,7 +98,7 @@ def first_about(
 ) -> Event | None:
     """Return the first event of `kinds` about `resources` from `since_us` on, in the most detailed log that has one.
 
-    `place` is the node or the value that it must have.
+    With `place`, only events with this node or value count.
     """
     for events in _by_log(incident, frozenset(resources), kinds, place):
         first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
@@ -115,12 +117,12 @@ def _by_log(
 
 
 def time_or_end(event: Event) -> int:
-    """Return the key by which events are in order: their time, and those without one last."""
+    """Return the sort key of an event: its time, or the end of time if it has none."""
     return END_OF_TIME if event.time_us is None else event.time_us
 
 
 def between(events: list[Event], begin_us: int, end_us: int) -> list[Event]:
-    """Return those of `events`, which are in order of time, from `begin_us` to `end_us`."""
+    """Return the events from `begin_us` to `end_us`; `events` must be sorted by time."""
     return events[bisect_left(events, begin_us, key=time_or_end) : bisect_right(events, end_us, key=time_or_end)]
 
 
@@ -141,19 +143,19 @@ def logged_about(incident: Incident, node: str | None, begin_us: int, end_us: in
 
 def any_between(times: list[int], first: int, last: int) -> bool:
     """Say whether any of `times`, which are in order, is from `first` to `last`."""
-    place = bisect_left(times, first)
-    return place < len(times) and times[place] <= last
+    index = bisect_left(times, first)
+    return index < len(times) and times[index] <= last
 
 
 def quotes(incident: Incident, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
-    """Return the lines at `sources` as proof: each once, and none that cannot be read."""
+    """Return the lines at `sources` as evidence, without duplicates and unreadable lines."""
     places = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
     return tuple(evidence for evidence in map(incident.quotes.evidence, places) if evidence.text)
 
 
 @lru_cache(maxsize=1024)
 def file_rank(name: str) -> int:
-    """Return the rank of a log by its name: the detail log before what syslog got of it."""
+    """Return the rank of a log by its file name: the detail log ranks before syslog."""
     base = name.rsplit("/", 1)[-1]
     return next((rank for rank, known in enumerate(_BEST_FILES) if known in base), len(_BEST_FILES))
 
@@ -165,10 +167,10 @@ def distinct_events(events: Iterable[Event]) -> list[Event]:
     known: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
     for event in _best_first(events):
         attribute = event.reason if event.kind == "attribute-changed" else None
-        seconds, call = known[_MESSAGE(event), attribute], event.call
+        seconds, call = known[_MESSAGE_KEY(event), attribute], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
         for near in (None,) if second is None else (second, second - 1, second + 1):
-            # A line without a number can be of any call.
+            # A line without a call id matches any call.
             if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
                 break
         else:
@@ -185,7 +187,7 @@ def _best_first(events: Iterable[Event]) -> Iterator[Event]:
 
 
 class TimeIndex(Generic[Row]):
-    """Rows that each have a span of time, with both ends included."""
+    """An interval index: finds the rows whose time span, ends included, overlaps a given span."""
 
     def __init__(self, rows: Iterable[Row], span_of: Callable[[Row], tuple[int, int]]) -> None:
         self._rows = list(rows)
@@ -194,10 +196,10 @@ class TimeIndex(Generic[Row]):
         self._latest_ends = list(accumulate((end_us for _, end_us, _ in self._spans), max))
 
     def touching(self, begin_us: int, end_us: int) -> list[Row]:
-        """Return the rows that have an instant in common with a time, in the order in which they were given."""
+        """Return the rows that overlap the span, in their original order."""
         spans = self._spans[bisect_left(self._latest_ends, begin_us) : bisect_right(self._begins, end_us)]
         return [self._rows[number] for number in sorted(number for _, end, number in spans if end >= begin_us)]
 
     def touches(self, begin_us: int, end_us: int) -> bool:
-        """Say whether `touching` finds any row; this takes no longer if it would find many."""
+        """Say whether any row overlaps the span, in logarithmic time."""
         return bisect_left(self._latest_ends, begin_us) < bisect_right(self._begins, end_us)

@@ -1,4 +1,4 @@
-"""Puts rows together: those that have the same key, and those that follow each other closely."""
+"""Groups rows by key, or into runs of consecutive rows."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -9,7 +9,7 @@ Key = TypeVar("Key")
 
 
 def grouped(rows: Iterable[Row], key: Callable[[Row], Key]) -> dict[Key, list[Row]]:
-    """Return the rows by their keys; both stay in their order."""
+    """Group the rows by key, keeping the order of keys and rows."""
     found: dict[Key, list[Row]] = defaultdict(list)
     for row in rows:
         found[key(row)].append(row)

@@ -1,4 +1,4 @@
-"""The incident, everything that is known; the readings that it is built from; and the one cache of what follows from it."""
+"""The `Incident` with all data on one cluster, the parser output that it is built from, and its cache."""
 
 from __future__ import annotations
 
@@ -40,13 +40,13 @@ if TYPE_CHECKING:
     )
     from ha_report.incident.model.node_system import SystemFacts
 
-# Returns how many lines a log has before each of some instants in order; nothing once it can no longer be read.
+# Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
 class FileFacts(NamedTuple):
-    """The content of a file that is no log: a network, a configuration, the membership layer, versions."""
+    """The parsed content of a file other than a log: network, configuration, membership or versions."""
 
     file: str
     node: str | None
@@ -64,20 +64,20 @@ class Readings:
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote any line
     snapshots: list[Snapshot] = field(default_factory=list)
     facts: list[FileFacts] = field(default_factory=list)
-    # Where the inputs lie, by the names that the report gives them.
+    # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
-    places: dict[str, Places] = field(default_factory=dict)  # where lines are in them, as far as that is known
+    places: dict[str, Places] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
     cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
     notes: list[str] = field(default_factory=list)
-    caveats: list[str] = field(default_factory=list)  # notes in a few words, without which the answer would mislead
+    caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # of the files' zones, with the number of events
-    # Files in a bundle or in the folder of a node: nobody chose their lines.
+    # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
     gathered: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
-    # Of files whose lines stand elsewhere than in the original.
+    # For converted files, whose line numbers differ from the original's.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
 
 
@@ -102,16 +102,16 @@ class Incident:
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
-    gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; somebody chose the others
+    gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; a person selected the others
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
-    # To the lines of the original files, which outputs show.
+    # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
 
     def __repr__(self) -> str:
-        """Return what a notebook shows: how much there is, as the rows themselves are many pages."""
+        """Return only counts, as the rows would fill many pages of a notebook."""
         counts = {
             "events": len(self.event_rows), "failed operations": len(self.failed_operations),
             "nodes": len(self.nodes), "resources": len(self.resources), "files": len(self.inputs),
@@ -120,7 +120,7 @@ class Incident:
         return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {listed}>"
 
     def __getstate__(self) -> dict[str, object]:
-        """Return what a copy gets: the cache is left out, as the copy may be changed."""
+        """Leave the cache out of copies, as a copy may be changed."""
         return {name: value for name, value in vars(self).items() if name != "cache"}
 
     @cached_property
@@ -135,7 +135,7 @@ class Incident:
 
 
 class Window(NamedTuple):
-    """The time that a report is to cover, microseconds since 1970; None is no bound."""
+    """The time range of a report, in microseconds since 1970; None means unbounded."""
 
     begin_us: int | None = None
     end_us: int | None = None
@@ -172,7 +172,7 @@ def with_original_lines(incident: Incident) -> Incident:
 
 
 def per_incident(function: Function) -> Function:
-    """Return a function of an incident and other hashable arguments that works out each result once."""
+    """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable."""
 
     @wraps(function)
     def cached(incident: Any, *arguments: Any) -> Any:

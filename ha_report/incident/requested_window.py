@@ -1,4 +1,7 @@
-"""The window that --from and --to ask for.  A time of day means today, or the logs' last day if today lies outside them."""
+"""Turns --from and --to into a time window.
+
+A time without a date means today, or the last day of the logs if they do not include today.
+"""
 
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
@@ -11,11 +14,11 @@ _DAY = timedelta(days=1)
 
 
 class AskedWindow(NamedTuple):
-    """The two times as the user wrote them; None is no bound."""
+    """The values of --from and --to as the user typed them; None means unbounded."""
 
     begin: str | None = None
     end: str | None = None
-    zone: tzinfo | None = None  # of times that name none; None: the user gave no zone
+    zone: tzinfo | None = None  # for times without a zone; None: the user gave no zone
 
     @property
     def depends_on_logs(self) -> bool:
@@ -23,7 +26,7 @@ class AskedWindow(NamedTuple):
         return any(text is not None and is_time_of_day(text) for text in (self.begin, self.end))
 
     def today(self) -> Window:
-        """Return the window for logs that include today.  Raises ValueError, in words for the user."""
+        """Return the window for logs that include today.  Raises ValueError with a message for the user."""
         zone = self.zone or local_zone()
         now = datetime.now(zone)
         return Window(
@@ -31,7 +34,7 @@ class AskedWindow(NamedTuple):
         )
 
     def for_logs(self, period_us: tuple[int | None, int | None], logs_zone: tzinfo) -> Window:
-        """Return the window for logs of a period; on their last day, times are in the zone that the report shows."""
+        """Return the window for logs that cover `period_us`.  For older logs, times of day default to `logs_zone`."""
         window, zone = self.today(), self.zone or logs_zone
         if period_us[0] is None or period_us[1] is None:
             return window
@@ -39,7 +42,7 @@ class AskedWindow(NamedTuple):
         if first.date() <= datetime.now(zone).date() <= last.date():
             return window
         begin, end = _on_day_of(last, self.begin), _on_day_of(last, self.end)
-        # Logs that end at 00:20 have 23:13 on the day before.
+        # If the logs end at 00:20, "23:13" means the day before.
         if begin and begin > last and begin - _DAY >= first.replace(hour=0, minute=0, second=0, microsecond=0):
             begin -= _DAY
             end = end - _DAY if end and end - _DAY >= begin else end
@@ -47,7 +50,7 @@ class AskedWindow(NamedTuple):
 
 
 def _on_day_of(last: datetime, text: str | None) -> datetime | None:
-    """Return a time of day on the day of `last`; None for any other time."""
+    """Return the time of day in `text` on the date of `last`; None if `text` is not a bare time of day."""
     if text is None or not is_time_of_day(text):
         return None
     midnight = last.replace(hour=23, minute=59, second=59, microsecond=999_999)
@@ -55,7 +58,7 @@ def _on_day_of(last: datetime, text: str | None) -> datetime | None:
 
 
 def empty_window_caveats(incident: Incident, window: Window) -> list[str]:
-    """Return that the window contains no event, with the period of the logs; nothing if it contains one."""
+    """Return a warning that names the period of the logs, if the window contains no event."""
     first_us, last_us = incident.window_us
     has_events = any(event.time_us is not None for event in incident.event_rows) or incident.failed_operations
     if has_events or window == Window() or first_us is None or last_us is None:

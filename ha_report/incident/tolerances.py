@@ -1,11 +1,11 @@
-"""Every tolerance in time, each with its reason: in microseconds, or in seconds if its name ends in _S."""
+"""All time tolerances, each with its reason: in microseconds, or in seconds if the name ends in _S."""
 
 from ha_report.times import SECOND
 
 # Clocks and logs
 
 ROUNDING = SECOND  # many logs have no fractions of a second
-CLOCKS = 2 * SECOND  # between the lines of two nodes on one moment, rounding included
+CLOCKS = 2 * SECOND  # between two nodes' lines about the same event, rounding included
 ONE_MOMENT = 3 * SECOND  # the daemons of all nodes log one event within this time
 ZONE_STEP = 900 * SECOND  # time zones differ by multiples of this
 LOG_LINES_APART = 60 * SECOND  # daemons write their lines out of order by less than this
@@ -14,7 +14,7 @@ COLLECTION = 600 * SECOND  # between the ends of logs that were gathered togethe
 RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apart from their zones
 ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 WRONG_CLOCKS = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
-LAST_LINES = 60 * SECOND  # a node writes on for a while after its cluster has stopped, or its end has begun
+LAST_LINES = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
 CLOCKS_DIFFER_S = 5.0  # with a larger difference, the events of two nodes are in the wrong order
 CLOCKS_FAR_APART_S = 60.0  # a larger difference is an error
 
@@ -60,7 +60,7 @@ AFTER_SPLIT = 120 * SECOND  # daemons that end this soon after a split do so bec
 DEATH_NOTICED = 15 * SECOND  # the other nodes notice a dead daemon within this time; fencing takes longer
 DAEMON_OUTAGE = 120 * SECOND  # pacemakerd checks a hung daemon five times, and its clients reconnect as slowly
 ORDERLY_STOP = 300 * SECOND  # an orderly stop of the cluster ends within this time
-TRANSITION_ANSWERS = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message
+TRANSITION_ANSWERS = 300 * SECOND  # a transition that ends later is not a reaction to the message
 DC_GAP = 2 * SECOND  # a DC that is unset and set again within this time was the DC throughout
 LINK_PINGS = 30 * SECOND  # until a link counts as down or up, where no file has the token timeout
 # A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
@@ -86,20 +86,20 @@ ATTRIBUTE_ACTS = 60 * SECOND  # from a lost network to the stops that a rule on 
 LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
 START_UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled
 STOP_AFTER_FAILURE = SECOND  # the cluster usually stops a failed resource within this time, which settles it
-UNIT_REPORTED = SECOND  # from the executor's look at a unit to the line with the result
+UNIT_REPORTED = SECOND  # from the executor's check of a unit to the line with the result
 FLAPPING = 600 * SECOND  # at most between two failures of a resource that flaps
 MONITOR_RUN = SECOND  # a monitor's interval counts from the end of the run before
-JOB_TO_MONITOR = 30 * SECOND  # at most from a job to the monitor that finds its victim, for the timing to mean anything
+JOB_TO_MONITOR = 30 * SECOND  # a monitor that fails later than this after a job is not attributed to the job
 
 # Outputs
 
 LOG_READ_BEFORE = 120 * SECOND  # a suggested command reads the log from this long before a failure
 LOG_READ_AFTER = 60 * SECOND  # and up to this long after it
-WHOLE_RUN_LOGGED = 600 * SECOND  # a log that begins less long before a failure may be an excerpt
+WHOLE_RUN_LOGGED = 600 * SECOND  # a log that begins closer to a failure may be an excerpt
 CHAPTERS_APART = 300 * SECOND  # after this time without a failure, the next one begins a new chapter
 OUTAGE_OF_FAILURE = 60 * SECOND  # between a failure and an outage that belongs to it
 EXCERPT_AROUND = 120 * SECOND  # most events that belong to a failure are this close to it
-EXCERPT_LEAD_IN = 2 * SECOND  # what is no error matters only from this long before a failure
+EXCERPT_LEAD_IN = 2 * SECOND  # lines other than errors matter only from this long before a failure
 LOG_REACHES_FAILURE = 60 * SECOND  # a log that ends this shortly before a failure covers it
 STATUS_AFTER_INCIDENT = 30 * SECOND  # a snapshot this soon after the last event shows how the incident ended
 PROBLEMS_TOGETHER = 600 * SECOND  # problems this close belong together
@@ -115,10 +115,10 @@ FAILURES_APART = 3600 * SECOND  # the same failure after a longer pause is a new
 EXPIRES_SOON = 30 * 86400 * SECOND  # what expires within this time is worth a warning
 CONSEQUENCE_FOLLOWS_S = 600  # between the reports of a cause and its consequence
 CONSEQUENCE_PRECEDES_S = 60  # the consequence may have the earlier time
-CLOCKS_S = 2  # between lines of two nodes on the same moment
+CLOCKS_S = 2  # between two nodes' lines about the same event
 ADDRESS_RESTARTED = 60 * SECOND  # from the loss of an address to the failed attempt to add it again
 SERVICE_WORKED = 5 * SECOND  # a service that ends sooner never got to work
-STOP_FOLLOWS_MONITOR = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
+STOP_FOLLOWS_MONITOR = 30 * SECOND  # from a failed monitor to the start of the stop that it causes
 LINK_REPORTED = 10 * SECOND  # between the reports of two nodes on a link
 CONSEQUENCE_REPORTED = 600 * SECOND  # between the reports of a cause and its consequences
 START_OR_STOP_NOTICED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
@@ -128,17 +128,17 @@ PARALLEL_STARTS = 2 * SECOND  # starts that end this close together may have run
 ONE_TRANSITION = 120 * SECOND  # a start that ends later is not of the same transition
 DISK_FILLS = 3600 * SECOND  # lines this long before a failure can show what filled a file system
 STORAGE_ERROR_NOTICED = 600 * SECOND  # how long a service may take to notice, if no line shows its start
-UNITS_STOP_TOGETHER = 2 * SECOND  # between the stops of two units of which one takes the other along
+UNITS_STOP_TOGETHER = 2 * SECOND  # between the stops of a unit and of a unit that depends on it
 UPGRADE_STOPS_UNIT = 120 * SECOND  # between the upgrade of a package and the stop of its unit
 UNIT_AFTERMATH = 60 * SECOND  # the journal this long after a failure can still explain it
 UNIT_EXITS_AT_ONCE = 5 * SECOND  # a unit that ends this soon after its start has not stayed up
 UNIT_WORKED = 10 * SECOND  # a unit that stayed up so long worked with its settings
-LASTING_TROUBLE = 60 * SECOND  # a trouble this long has a begin and an end that can be told apart
+LASTING_TROUBLE = 60 * SECOND  # the start and the end of a problem this long can be examined separately
 EDGE_OF_TROUBLE = 10 * SECOND  # lines this close to either may show what began or ended it
 TIMEOUT_REACTION = 2 * SECOND  # the last lines of an operation that timed out can be the cluster's reaction
 PROGRAM_CLOCKS_S = 5  # between the clocks of programs, and for whole seconds
 OLD_FINDING = 48 * 3600 * SECOND  # a failure this long before the latest one is another incident
-JUST_BEFORE_TROUBLE = 30 * SECOND  # no line shows until when a daemon, a device or a node was well
+JUST_BEFORE_TROUBLE = 30 * SECOND  # searched before a failure, if no line shows when things were last healthy
 DECISION_AFTER_FENCING = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
 PASTED_TOGETHER_S = 600  # between a line of another program and one of the cluster
 TRIGGER_ACTS = 2 * SECOND  # from a command or job to the end of the service that it stops
@@ -171,7 +171,7 @@ OUTPUT_BEFORE_RESULT = 3 * SECOND  # an agent that fails writes its error this s
 OUTPUT_AFTER_RESULT = 2 * SECOND  # and the executor may log it only afterwards
 OUTPUT_BEFORE_TIMEOUT = 30 * SECOND  # how long before the end of an operation its lines are searched for
 PROBE_AND_DECISION = 60 * SECOND  # between a probe and the scheduler's lines on its reason or result
-ONE_AGENT_RUN = 60 * SECOND  # microseconds between two lines of one run
+ONE_AGENT_RUN = 60 * SECOND  # between two lines of one agent run
 FAILURE_HANDLED = 60 * SECOND  # by then the cluster has reacted to a failure
 ONE_SCHEDULER_RUN = 5 * SECOND  # within which the scheduler logs a failure and what it plans
 USUAL_TIMEOUT = 60 * SECOND  # of an operation that timed out, if no file has its timeout
@@ -184,7 +184,7 @@ STATUSES_OF_ALL_NODES = 120 * SECOND  # in which a collector runs crm_mon on all
 # Reading logs
 
 VIEWER_LAG_S = 10  # between a line and its arrival at the viewer
-AROUND_WINDOW = 3600 * SECOND  # related lines may stand before and after the window that was asked for
+AROUND_WINDOW = 3600 * SECOND  # related lines may precede and follow the requested window
 HOSTS_OUT_OF_ORDER = 300 * SECOND  # lines of several hosts or threads are out of order by as much
 IDLE_LOG = 20 * 60 * SECOND  # around a change of the clock; an idle Pacemaker writes every 15 minutes
 LONG_SILENCE = 3600 * SECOND  # a log without a line for this long has a gap
@@ -193,8 +193,8 @@ REPEATED_EVENT_SKEW_S = 3  # for any other: two starts of a cluster look the sam
 LONGEST_LOG_WITHOUT_YEARS = 300 * 86_400 * SECOND  # a longer one may meet the same days of another year
 CLOCK_STEPPED_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
-# Words
+# Wording
 
-ABOUT = 10 * SECOND  # a time whose bounds are this close is told as one, with "about"
-BRIEF_OUTAGE = 60 * SECOND  # the story tells a shorter one only with the start that ended it
-WIDEST_RANGE = 300 * SECOND  # of a length whose bounds are further apart, only the least is told
+ABOUT = 10 * SECOND  # bounds this close are shown as one time, with "about"
+BRIEF_OUTAGE = 60 * SECOND  # the story mentions a shorter outage only with the start that ended it
+WIDEST_RANGE = 300 * SECOND  # if the bounds of a duration are further apart, only the minimum is shown

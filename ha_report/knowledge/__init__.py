@@ -1,1 +1,1 @@
-"""What messages mean, as data: the TOML files of `data/`, their index, and the type of a row."""
+"""The knowledge base of what messages mean: the TOML files in `data/`, their index, and the types of their rows."""

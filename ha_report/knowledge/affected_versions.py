@@ -14,8 +14,8 @@ from ha_report.knowledge.model import Affected, KnownIssue
 
 # Packages with another name than the program.
 _PROGRAMS = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
-_DIGITS = 9  # of a number that are read
-_NUMBERS = 4  # of a version that count: pcs has releases such as 0.11.3.1
+_MAX_DIGITS = 9  # per component of a version
+_MAX_COMPONENTS = 4  # pcs has releases such as 0.11.3.1
 _PACKAGE_RELEASE = when_used(r"[-+~](?!rc)\w*\d")
 
 
@@ -28,7 +28,7 @@ def program_of(package: str) -> str:
 def numbers(version: str) -> tuple[int, ...]:
     """Return the upstream part of a version as comparable numbers: "1:4.12.0-2" is (4, 12). Empty: it is unknown."""
     upstream = re.split(r"[-+~]", version.rpartition(":")[2])[0]
-    found = [int(number[:_DIGITS]) for number in re.findall(r"\d+", upstream)[:_NUMBERS]]
+    found = [int(number[:_MAX_DIGITS]) for number in re.findall(r"\d+", upstream)[:_MAX_COMPONENTS]]
     if len(found) < 2:  # noqa: PLR2004 - "2" may be any release of a series
         return ()
     while found and not found[-1]:
@@ -43,8 +43,8 @@ def is_package_version(version: str) -> bool:
 
 def affected_range(issue: KnownIssue, version: str) -> Affected | None:
     """Return the releases with the issue that include a version; None if it is free of the issue, or unknown."""
-    place = _place(version)
-    return next((found for found in issue.affected if place and _includes(found, place)), None)
+    version_key = _sort_key(version)
+    return next((found for found in issue.affected if version_key and _includes(found, version_key)), None)
 
 
 def issues_of(program: str, version: str) -> list[KnownIssue]:
@@ -57,11 +57,15 @@ def best_release(issues: Sequence[KnownIssue], version: str) -> str | None:
 
     None: no release of that major version fixes any of the issues.
     """
-    program, place = issues[0].program, _place(version)
+    program, version_key = issues[0].program, _sort_key(version)
     fixes = {branch.fixed for issue in known_issues() if issue.program == program for branch in issue.affected}
-    newer = [release for release in fixes if release and _place(release) > place and _place(release)[0] == place[0]]
+    newer = [
+        release
+        for release in fixes
+        if release and _sort_key(release) > version_key and _sort_key(release)[0] == version_key[0]
+    ]
     useful = [release for release in newer if len(remaining(issues, release)) < len(issues)]
-    return min(sorted(useful, key=_place), key=lambda release: _cost(issues, release), default=None)
+    return min(sorted(useful, key=_sort_key), key=lambda release: _cost(issues, release), default=None)
 
 
 def remaining(issues: Iterable[KnownIssue], release: str) -> list[KnownIssue]:
@@ -74,11 +78,11 @@ def _cost(issues: Sequence[KnownIssue], release: str) -> tuple[int, int]:
     return len(flaws), len(remaining(issues, release))
 
 
-def _includes(affected: Affected, place: tuple[int, ...]) -> bool:
-    since = affected.since is None or place >= _place(affected.since)
-    return since and (affected.fixed is None or place < _place(affected.fixed))
+def _includes(affected: Affected, version_key: tuple[int, ...]) -> bool:
+    since = affected.since is None or version_key >= _sort_key(affected.since)
+    return since and (affected.fixed is None or version_key < _sort_key(affected.fixed))
 
 
-def _place(release: str) -> tuple[int, ...]:
+def _sort_key(release: str) -> tuple[int, ...]:
     """Return a sort key for a release; ">3.1.10" is between 3.1.10 and 3.1.11."""
     return (*numbers(release[1:]), 0) if release.startswith(">") else numbers(release)

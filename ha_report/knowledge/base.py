@@ -1,7 +1,7 @@
 """The knowledge base: events, symptoms, commands, harmless messages and known bugs, from the index of `data/`.
 
-A site's own rows count within `using`.  They are a context and no argument, as everything from the scanner to the rules asks
-for rows; whatever caches something made of symptoms does so with `cached_by_site`.
+A site's own rows apply inside `using_site`.  They are in a context variable, as everything from the scanner to the
+rules needs them.  Anything derived from symptoms must therefore be cached with `cached_by_site`.
 """
 
 import json
@@ -38,7 +38,7 @@ def site() -> Site:
 
 @contextmanager
 def using(rows: Site | None) -> Iterator[None]:
-    """Give a context in which a site's rows are known, also to processes that it forks; None: only the built-in ones."""
+    """Activate a site's rows inside the block, also in forked processes; None: use only the built-in rows."""
     token = _SITE.set(rows or _NO_SITE)
     try:
         yield
@@ -64,7 +64,7 @@ def _index() -> dict[str, list[Any]]:
 
 @cache
 def patterns() -> tuple[Pattern, ...]:
-    """Return the rows that make events of messages, in the order in which they are tried."""
+    """Return the patterns that turn messages into events, in the order in which they are tried."""
     return tuple(Pattern(**row) for row in _index()["events"])
 
 
@@ -83,7 +83,7 @@ def _all_symptoms() -> Iterator[Symptom]:
 
 @cached_by_site()
 def symptoms() -> tuple[Symptom, ...]:
-    """Return the symptoms of agents: those that name a cause first, and among them those for fewer agents first."""
+    """Return the symptoms of agents: first those that name a cause, and the agent-specific before the generic."""
     rows = (row for row in _all_symptoms() if row.agents)
     return tuple(sorted(rows, key=lambda row: (row.restates, row.breadth)))
 
@@ -95,7 +95,7 @@ def daemon_symptoms() -> tuple[Symptom, ...]:
 
 
 def lone_reports() -> tuple[Symptom, ...]:
-    """Return what events mean that stand alone, the gravest first."""
+    """Return the symptoms for events that appear without any context, the most severe first."""
     return tuple(row for row in _all_symptoms() if row.event)
 
 
@@ -112,12 +112,12 @@ def needs_service(command: str) -> bool:
 
 @cache
 def links() -> tuple[CausalLink, ...]:
-    """Return which findings cause which."""
+    """Return the cause-and-effect links between rules."""
     return tuple(CausalLink(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
 
 
 def decisive_words() -> list[str]:
-    """Return the words by which the scanner knows a cause in a line below the level error."""
+    """Return the keywords that make the scanner keep a line below the level "error", as it may name a cause."""
     words: list[str] = _index()["decisive"]
     return words
 

@@ -13,7 +13,7 @@ class FaultText(NamedTuple):
     level: str  # "will fail", "at risk", "advice"
     sentence: str
     why: str
-    fix: str | None = None  # stands before the commands; None: these come with their own sentences
+    fix: str | None = None  # precedes the commands; None: they have their own sentences
     plural: str | None = None  # of `sentence`, if it counts something
 
 
@@ -24,10 +24,10 @@ class CheckText(NamedTuple):
     title: str
     sources: tuple[str, ...]
     faults: Mapping[str, FaultText]
-    values: Mapping[str, Any]  # what the check has to know of agents, and the numbers in the guides of vendors
+    values: Mapping[str, Any]  # the check's data: properties of agents, and values that vendors recommend
 
     def sentences(self) -> Iterator[str | tuple[str, str]]:
-        """Yield all that is translated."""
+        """Yield all translatable texts."""
         yield from (self.topic, self.title)
         for fault in self.faults.values():
             yield (fault.sentence, fault.plural) if fault.plural else fault.sentence

@@ -1,6 +1,6 @@
-"""Writes `index.json`, which has what a start needs of `data/`: `make knowledge`.
+"""Writes `index.json`, the part of `data/` that is needed at start-up.  Run it with `make knowledge`.
 
-To parse all TOML files takes about 100 times as long as to read the index.  It has a line for each row, for diffs.
+Parsing all TOML files takes about 100 times as long as reading the index.  It has one line per row, for diffs.
 """
 
 import json
@@ -23,7 +23,7 @@ def event_files() -> list[str]:
 
 
 def events_in(name: str) -> list[Table]:
-    """Return the rows of a file of events, with the parts that their expressions name filled in."""
+    """Return the rows of an event file, with the {PART} placeholders of their regexes expanded."""
     content = built_in(name)
     parts = built_in("event_parts.toml") | content.get("parts", {})
     return [{**row, "regex": _with_parts(row["regex"], parts)} for row in content["event"]]
@@ -34,7 +34,7 @@ def _with_parts(regex: str, parts: Table) -> str:
 
 
 def index_text() -> str:
-    """Return the index of the files as they are."""
+    """Return the index for the current TOML files."""
     commands = {
         f"{path.stem}.{name}": row
         for path in sorted(DATA.glob("commands/*.toml"))

@@ -8,9 +8,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, fields
 from fnmatch import fnmatchcase
 from functools import cached_property
-from typing import Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from ha_report.files.safe_regex import from_run_start, needed, when_used
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
 
 # Groups that did not match, or for which C printed a null pointer: "Node (null) state is now member".
@@ -18,9 +19,7 @@ _EMPTY = (None, "(null)")
 # The worst that a command can cause, with what the cluster does in response: it reads; reads, but has side effects;
 # changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
 Effect = Literal["reads", "side effects", "changes", "interrupts", "destroys", "powers off"]
-# For rules and symptoms: the evidence proves what failed, but not why.  The text has possible reasons, or says where to look.
-OPEN_CAUSE = "open cause"
-# The agents of a row: one or a few by name, a family such as "ocf:heartbeat:aws*" or a class, or every OCF agent.
+# How many agents a symptom covers: one or a few by name, a family such as "ocf:heartbeat:aws*", or every OCF agent.
 OF_ONE_AGENT, OF_FAMILY, OF_ALL = range(3)
 # What is down: the daemon (ended or not started), the node (left the cluster or reset), or nothing.
 DAEMON_DOWN, NODE_DOWN, FAULT = "daemon", "node", "fault"
@@ -31,21 +30,21 @@ PACEMAKER = tuple(
     " crmd pengine tengine cib lrmd attrd stonith-ng stonithd pacemaker-remoted pacemaker_remoted".split()
 )
 CLUSTER_DAEMONS = frozenset((*PACEMAKER, "corosync", "heartbeat", "sbd", "pcsd"))
-# Names that stand for several: of programs, and of the events near which a healthy cluster logs missing nodes.
-_GROUPS = {
+# Aliases for lists of programs, and for the events near which a healthy cluster logs missing nodes.
+_ALIASES = {
     "@pacemaker": PACEMAKER,
     "@starts-and-stops": (
         "stack-started", "stack-stopping", "stack-stopped", "node-shutdown-requested", "daemon-stopping",
         "member-stopping",
     ),
 }  # fmt: skip
-_CONFIGURE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")
-_NAME = when_used(r"\{(\w+)")
+_CONFIGURING_ADVICE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")
+_PLACEHOLDER = when_used(r"\{(\w+)")
 
 
-@dataclass(eq=False)  # a row is equal to itself alone; frozen rows take several times as long to make at each start
+@dataclass(eq=False)  # compared by identity; not frozen, as frozen rows are several times slower to create
 class Pattern:
-    """One message of one daemon.
+    """Recognises one message of one daemon, and extracts the fields of its event.
 
     A row needs no code elsewhere.  Its test is in the row: tests/parsers/messages/test_patterns.py checks that
     `example` gives `expect`.
@@ -65,13 +64,13 @@ class Pattern:
         return re.compile(from_run_start(self.regex))
 
     @cached_property
-    def needed(self) -> tuple[str, ...]:
+    def required_literals(self) -> tuple[str, ...]:
         """Literals of which every match contains at least one: they rule out most rows that share an anchor."""
         return needed(self.regex)
 
     def match(self, text: str) -> dict[str, str] | None:
         """Return the named groups of `text` that are not empty; None if this is another message."""
-        if self.anchor not in text or not any(map(text.__contains__, self.needed)):
+        if self.anchor not in text or not any(map(text.__contains__, self.required_literals)):
             return None
         match = self.compiled.search(text)
         return {name: value for name, value in match.groupdict().items() if value not in _EMPTY} if match else None
@@ -104,16 +103,16 @@ Step = str | CommandStep | Shell | Advice  # a `str` is a sentence
 class CandidateCause:
     """A possible cause of a symptom, which `words` or a `test` can confirm."""
 
-    say: str  # a clause
+    say: str  # the cause, as a clause
     words: str = ""  # regex for the lines of the failure
     test: str = ""  # the name of a function that looks at the facts
-    title: str = ""  # these two replace those of the row if it is confirmed
+    title: str = ""  # title and cause replace the symptom's if the candidate is confirmed
     cause: str = ""
-    confidence: str = "certain"
-    time_helps: bool = True
-    everywhere: bool = False  # it is the same for all nodes
+    confidence: Confidence = CERTAIN
+    longer_timeout_may_help: bool = True
+    everywhere: bool = False  # the cause affects all nodes
     fix: tuple[Step, ...] = ()  # if it is confirmed
-    check: tuple[Step, ...] = ()  # if it is open
+    check: tuple[Step, ...] = ()  # if it is neither confirmed nor ruled out
     example: str = ""
 
     @cached_property
@@ -122,13 +121,13 @@ class CandidateCause:
         return re.compile(from_run_start(self.words))
 
 
-@dataclass(eq=False)  # a row is equal to itself alone; frozen rows take several times as long to make at each start
+@dataclass(eq=False)  # compared by identity; not frozen, as frozen rows are several times slower to create
 class Symptom:
     """A message, what it means, and what to do about it.
 
-    It is of `agents`, and explains a failed operation; or of `programs`, and explains an outage whether or not an
-    operation failed; or an `event` that somebody pasted alone.  The fields are what it takes to find the row.  Its other
-    texts are read from its file when they are first asked for.
+    There are three kinds.  With `agents`, it explains a failed operation.  With `programs`, it explains a daemon's
+    problem, whether or not an operation failed.  With `event`, it explains a line that was pasted without context.
+    The fields are those needed for matching; the other texts are read from the TOML file on first use.
     """
 
     id: str  # stable: it is in report.json
@@ -136,7 +135,7 @@ class Symptom:
     title: str
     anchors: tuple[str, ...] = ()  # each message has one of them
     regex: str = ""
-    confidence: str = "certain"
+    confidence: Confidence = CERTAIN
     stated_in: str = ""  # the group of `regex` with the cause: where it matches, the cause is certain
     restates: bool = False  # says only that something failed or ended
     severity: str = "error"
@@ -146,16 +145,16 @@ class Symptom:
     rcs: tuple[int, ...] = ()  # empty: all
     system_log: str | None = None  # regex for lines of the kernel or other programs that prove it
     waits: bool = False  # can be the reason for a timeout
-    time_helps: bool = True  # a longer timeout can be enough
+    longer_timeout_may_help: bool = True
     in_use: str = ""  # the path whose users {users} names
     error_class: str = ""  # decides what is looked up
-    similar: str = ""  # regex in lower case for vaguer words of that class
+    similar: str = ""  # regex in lower case for vaguer messages of the same class
     changed_by: str = ""  # regex for the commands, files and packages whose change can cause it
     # Of daemons
     programs: tuple[str, ...] = ()
     down: str = DAEMON_DOWN
     follows: tuple[str, ...] = ()  # patterns for the ids of rows and rules of which it is a consequence
-    least: int = 1  # number of reports from which it is a problem
+    least: int = 1  # the minimum number of reports that makes it a problem
     expected_near: tuple[str, ...] = ()  # kinds of events near which healthy clusters have the message, too
     lasting: bool = False  # only a warning if all reports are of one second
     departure: bool = False  # dropped if the loss of the node has its own finding
@@ -163,14 +162,14 @@ class Symptom:
     # Of events
     event: str = ""  # the kind
     values: tuple[str, ...] = ()  # empty: all
-    beside_status: bool = False  # holds also where a status output shows what runs
+    beside_status: bool = False  # also applies if a status output shows what runs
     succeeded: bool | None = None  # the result of a fencing; None: any
     of_itself: bool = False  # only where a node writes it about itself
 
     table: Table | None = None  # all its keys, if `file` is not built in
 
     @cached_property
-    def _written(self) -> Table:
+    def _toml(self) -> Table:
         return self.table or built_in_rows(self.file)[self.id]
 
     @property
@@ -181,75 +180,81 @@ class Symptom:
     @property
     def cause(self) -> str:
         """The sentences on the cause."""
-        return str(self._written["cause"])
+        return str(self._toml["cause"])
 
     @cached_property
     def remedy(self) -> tuple[Step, ...]:
         """The steps to take."""
-        return tuple(map(_step, self._written.get("remedy", ())))
+        return tuple(map(_step, self._toml.get("remedy", ())))
 
     @cached_property
     def verify(self) -> tuple[Step, ...]:
         """The steps that show whether the remedy worked."""
-        return tuple(map(_step, self._written.get("verify", ())))
+        return tuple(map(_step, self._toml.get("verify", ())))
 
     @cached_property
     def candidates(self) -> tuple[CandidateCause, ...]:
         """The possible causes, in the order in which they are tested."""
-        written = self._written.get("candidates", ())
-        return tuple(map(_candidate, shared_candidates()[written] if isinstance(written, str) else written))
+        entry = self._toml.get("candidates", ())
+        return tuple(map(_candidate, shared_candidates()[entry] if isinstance(entry, str) else entry))
 
     @property
     def subject(self) -> str:
         """The template for the path or name that the tests of its candidates look at."""
-        return str(self._written.get("subject", ""))
+        return str(self._toml.get("subject", ""))
 
     @property
     def test(self) -> str:
-        """The name of the function that holds what its title claims against the facts."""
-        return str(self._written.get("test", ""))
+        """The name of the function that checks its title's claim against the facts."""
+        return str(self._toml.get("test", ""))
 
     @property
     def is_of_configuration(self) -> bool:
-        """Whether its cause is in the cluster's configuration, which all nodes share: the remedy begins with a change of that."""
+        """Whether the cause is in the cluster configuration, judged by the first command of the remedy."""
         first = next((step for step in self.remedy if not isinstance(step, str)), None)
-        return isinstance(first, Advice) and first.function in _CONFIGURE and "PATH" not in first.arguments
+        return isinstance(first, Advice) and first.function in _CONFIGURING_ADVICE and "PATH" not in first.arguments
 
     @property
     def steps(self) -> tuple[Step, ...]:
         """All steps, also those of its candidates."""
-        return (*self.remedy, *self.verify, *(step for each in self.candidates for step in (*each.fix, *each.check)))
+        return (
+            *self.remedy,
+            *self.verify,
+            *(step for candidate in self.candidates for step in (*candidate.fix, *candidate.check)),
+        )
 
     @property
     def versions(self) -> str:
         """The versions that have the message."""
-        return str(self._written.get("versions", "all"))
+        return str(self._toml.get("versions", "all"))
 
     @property
     def examples(self) -> tuple[str, ...]:
         """Lines with the message."""
-        return tuple(self._written.get("examples", ()))
+        return tuple(self._toml.get("examples", ()))
 
     @property
     def near_misses(self) -> tuple[str, ...]:
         """Lines that only look like the message."""
-        return tuple(self._written.get("near_misses", ()))
+        return tuple(self._toml.get("near_misses", ()))
 
     @property
     def references(self) -> tuple[str, ...]:
         """Where to read more."""
-        return tuple(self._written.get("references", ()))
+        return tuple(self._toml.get("references", ()))
 
     @property
     def source(self) -> str:
         """The code that logs the message, if the row was checked against it."""
-        return str(self._written.get("source", ""))
+        return str(self._toml.get("source", ""))
 
     @property
     def sentences(self) -> tuple[str, ...]:
         """All sentences, which are to be translated."""
-        of_candidates = (text for each in self.candidates for text in (each.say, each.title, each.cause) if text)
-        return (self.title, self.cause, *of_candidates, *(step for step in self.steps if isinstance(step, str)))
+        candidate_texts = (
+            text for candidate in self.candidates for text in (candidate.say, candidate.title, candidate.cause) if text
+        )
+        return (self.title, self.cause, *candidate_texts, *(step for step in self.steps if isinstance(step, str)))
 
     @cached_property
     def pattern(self) -> re.Pattern[str]:
@@ -260,11 +265,11 @@ class Symptom:
         """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""
         return self.pattern.search(text) if any(map(text.__contains__, self.anchors)) else None
 
-    def confidence_with(self, names: Mapping[str, str]) -> str:
+    def confidence_with(self, names: Mapping[str, str]) -> Confidence:
         """Return the confidence in the cause for a message with the groups `names`."""
         if names.get(self.stated_in):
-            return "certain"
-        return OPEN_CAUSE if self.agents and self.restates and self.confidence == "certain" else self.confidence
+            return CERTAIN
+        return CAUSE_UNKNOWN if self.agents and self.restates and self.confidence == CERTAIN else self.confidence
 
     @cached_property
     def breadth(self) -> int:
@@ -276,7 +281,7 @@ class Symptom:
     @cached_property
     def title_names(self) -> frozenset[str]:
         """Return the names in the title: reports with different values for them are different problems."""
-        names = frozenset(_NAME.findall(self.title))
+        names = frozenset(_PLACEHOLDER.findall(self.title))
         return names | {"nodeid"} if "peer" in names else names
 
     def follows_from(self, other: "Symptom") -> bool:
@@ -284,41 +289,51 @@ class Symptom:
         return other.id != self.id and any(fnmatchcase(other.id, pattern) for pattern in self.follows)
 
 
-INDEXED = frozenset(field.name for field in fields(Symptom)) - {"table"}
+# Keys of the TOML files whose fields have another name.
+_FIELD_NAMES = {"time_helps": "longer_timeout_may_help"}
+INDEXED = frozenset({field.name for field in fields(Symptom)} - {"table", *_FIELD_NAMES.values()} | {*_FIELD_NAMES})
 
 
 def symptom_from(row: Table, table: Table | None = None) -> Symptom:
     """Return the symptom with the keys of `row`, which are all in INDEXED."""
-    values = dict(row)
+    values = _field_values(row)
     for key, value in row.items():
         if isinstance(value, list):
-            values[key] = _spelt_out(value) if key in ("programs", "expected_near") else tuple(value)
+            values[key] = _expand_aliases(value) if key in ("programs", "expected_near") else tuple(value)
     return Symptom(**values, table=table)
 
 
-def _spelt_out(names: Iterable[str]) -> tuple[str, ...]:
-    return tuple(member for name in names for member in _GROUPS.get(name, (name,)))
+def _field_values(row: Table) -> dict[str, Any]:
+    values = dict(row)
+    for key, name in _FIELD_NAMES.items():
+        if key in values:
+            values[name] = values.pop(key)
+    return values
 
 
-def _candidate(written: Table) -> CandidateCause:
-    values = dict(written)
+def _expand_aliases(names: Iterable[str]) -> tuple[str, ...]:
+    return tuple(member for name in names for member in _ALIASES.get(name, (name,)))
+
+
+def _candidate(entry: Table) -> CandidateCause:
+    values = _field_values(entry)
     for key in ("fix", "check"):
-        values[key] = tuple(map(_step, written.get(key, ())))
+        values[key] = tuple(map(_step, entry.get(key, ())))
     return CandidateCause(**values)
 
 
-def _step(written: str | Table) -> Step:
-    if isinstance(written, str):
-        return written
-    if "run" in written:
-        return CommandStep(written["run"])
-    if "advice" in written:
-        return Advice(written["advice"], tuple(written.get("arguments", ())))
-    return Shell(written["command"], written["effect"])
+def _step(entry: str | Table) -> Step:
+    if isinstance(entry, str):
+        return entry
+    if "run" in entry:
+        return CommandStep(entry["run"])
+    if "advice" in entry:
+        return Advice(entry["advice"], tuple(entry.get("arguments", ())))
+    return Shell(entry["command"], entry["effect"])
 
 
 class CausalLink(NamedTuple):
-    """A row of links.toml: findings of these rules or symptoms cause findings of those rules."""
+    """A row of links.toml: findings of the rules or symptoms in `causes` cause findings of the rules in `effects`."""
 
     causes: tuple[str, ...]
     effects: tuple[str, ...]
@@ -339,5 +354,5 @@ class KnownIssue(NamedTuple):
     program: str
     affected: tuple[Affected, ...]  # one for each branch that has a fix of its own
     cve: str | None
-    what: str  # happens, as a sentence without its full stop
+    what: str  # what goes wrong, as a sentence without its full stop
     reference: str  # upstream's fix

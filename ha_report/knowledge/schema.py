@@ -1,7 +1,7 @@
-"""Finds where the content of a file departs from `schema.json`.
+"""Validates the content of a symptom file against `schema.json`.
 
-It knows the few keywords that this schema has.  The package jsonschema, with which the tests compare it, would add compiled
-code to every installation.
+Only the few keywords that this schema uses are supported.  The package jsonschema, which the tests compare it with,
+would add compiled code to every installation.
 """
 
 import json
@@ -32,24 +32,24 @@ def _schema() -> Table:
 
 
 def departures(content: Table) -> Iterator[tuple[Place, str]]:
-    """Yield the place of each value that the schema does not allow, and what is wrong with it."""
-    return _departures(content, _schema(), ())
+    """Yield the path of each value that the schema does not allow, with an error message."""
+    return _violations(content, _schema(), ())
 
 
-def _departures(value: Any, schema: Table, place: Place) -> Iterator[tuple[Place, str]]:
+def _violations(value: Any, schema: Table, path: Place) -> Iterator[tuple[Place, str]]:
     schema = _schema()["definitions"][schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
-    if (wanted := _wanted(value, schema)) is not None:
-        key = next(part for part in reversed(place) if isinstance(part, str))
-        yield place, f"{key if key == place[-1] else f'each item of {key}'} must be {wanted}"
+    if (requirement := _unmet_requirement(value, schema)) is not None:
+        key = next(part for part in reversed(path) if isinstance(part, str))
+        yield path, f"{key if key == path[-1] else f'each item of {key}'} must be {requirement}"
     elif isinstance(value, list):
         for number, item in enumerate(value):
-            yield from _departures(item, schema["items"], (*place, number))
+            yield from _violations(item, schema["items"], (*path, number))
     elif isinstance(value, dict):
-        yield from _in_table(value, schema, place)
+        yield from _table_violations(value, schema, path)
 
 
-def _wanted(value: Any, schema: Table) -> str | None:
-    """Return what a value should be; None if it is that."""
+def _unmet_requirement(value: Any, schema: Table) -> str | None:
+    """Describe the requirement that `value` does not meet; None if it is valid."""
     if "enum" in schema:
         return None if value in schema["enum"] else f"one of {', '.join(map(json.dumps, schema['enum']))}"
     types = dict(_TYPES[name] for name in ([schema["type"]] if isinstance(schema["type"], str) else schema["type"]))
@@ -62,18 +62,18 @@ def _wanted(value: Any, schema: Table) -> str | None:
     return f"at least {schema['minimum']}" if "minimum" in schema and value < schema["minimum"] else None
 
 
-def _in_table(table: Table, schema: Table, place: Place) -> Iterator[tuple[Place, str]]:
+def _table_violations(table: Table, schema: Table, path: Place) -> Iterator[tuple[Place, str]]:
     for key, value in table.items():
         if key in schema["properties"]:
-            yield from _departures(value, schema["properties"][key], (*place, key))
+            yield from _violations(value, schema["properties"][key], (*path, key))
         else:
-            yield (*place, key), f"{key!r} is not a known key{suggestion(key, [*schema['properties']])}"
+            yield (*path, key), f"{key!r} is not a known key{suggestion(key, [*schema['properties']])}"
     for key in schema.get("required", ()):
         if key not in table:
-            yield place, f"{key} is missing"
+            yield path, f"{key} is missing"
     for key, others in schema.get("dependencies", {}).items():
         if key in table:
-            yield from (((*place, key), f"{key} needs {other} beside it") for other in others if other not in table)
+            yield from (((*path, key), f"{key} needs {other} beside it") for other in others if other not in table)
 
 
 def suggestion(name: str, known: list[str]) -> str:

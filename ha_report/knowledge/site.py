@@ -1,6 +1,6 @@
 """A site's own symptoms: those in /etc/ha-report/knowledge/, in the user's configuration, and in folders that the user names.
 
-They are never taken from a bundle: a row makes a report print commands.
+They are never read from a bundle, because a symptom makes the report print commands.
 """
 
 import os
@@ -44,9 +44,9 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
 
 
 def symptom_paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path]:
-    """Yield the symptom files in folders; a path that is no folder is such a file, whatever its name."""
+    """Yield the symptom files in `folders`.  A path that is not a folder is yielded as it is."""
     for folder in folders:
-        if not os.path.isdir(folder):  # noqa: PTH112 - Path.is_dir raises an error where it may not look
+        if not os.path.isdir(folder):  # noqa: PTH112 - Path.is_dir raises an error if permission is denied
             yield folder
             continue
         try:
@@ -60,7 +60,7 @@ def symptom_paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path
 
 
 def using_files(files: SiteFiles) -> AbstractContextManager[None]:
-    """Return a context in which the rows of these files are known."""
+    """Return a context manager that activates the symptoms in `files`."""
     return using(_site_of(files) if files else None)
 
 

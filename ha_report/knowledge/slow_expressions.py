@@ -1,4 +1,4 @@
-"""Finds out whether a long line holds up a symptom's regular expression."""
+"""Detects regexes whose search time grows faster than the length of a line (catastrophic backtracking)."""
 
 import re
 import signal
@@ -10,28 +10,28 @@ from ha_report.files.safe_regex import when_used
 
 FILLERS = ("a", "a_", "1", "a ", "a/", "/", "[", "/dev/", "external/", "fence_")
 _SIZE = 8000  # characters: more than rules look at
-_NOTICED_S = 0.06  # of the processor; quicker searches get no second look
+_SUSPICIOUS_S = 0.06  # CPU time; only slower searches are measured again
 _GIVE_UP_S = 3.0  # the time of "(a+)+b" doubles with each character
 _WORDS = when_used(r"[A-Za-z/][A-Za-z '/:-]{3,}")
 CraftedLine = tuple[str, str, str]  # its beginning, what is repeated, and its end
 
 
-class _GivenUp(Exception):
-    """A search does not end."""
+class _SearchTimeout(Exception):
+    """A search exceeded its time limit."""
 
 
 def slow_line(pattern: re.Pattern[str], examples: Iterable[str]) -> str | None:
-    """Return the short form of a line for which the time of a search grows faster than the line; None if none is found.
+    """Return a shortened line on which `pattern` takes more than linear time; None if none is found.
 
     It sets a timer, so it runs only in the main thread.
     """
-    with _timer() as wind_up:
+    with _timer() as restart_timer:
         for line in _crafted(pattern.pattern, tuple(examples)):
             try:
-                wind_up()
-                if _seconds(pattern, line, _SIZE) > _NOTICED_S and not _grows_evenly(pattern, line):
+                restart_timer()
+                if _seconds(pattern, line, _SIZE) > _SUSPICIOUS_S and not _grows_linearly(pattern, line):
                     return _text(line, 20)
-            except _GivenUp:
+            except _SearchTimeout:
                 return _text(line, 20)
     return None
 
@@ -57,17 +57,17 @@ def _seconds(pattern: re.Pattern[str], line: CraftedLine, size: int) -> float:
     return time.process_time() - begin
 
 
-def _grows_evenly(pattern: re.Pattern[str], line: CraftedLine) -> bool:
+def _grows_linearly(pattern: re.Pattern[str], line: CraftedLine) -> bool:
     """Say whether four times the length takes about four times as long, not 16; an odd measurement is repeated."""
     return any(_seconds(pattern, line, _SIZE) < 8 * _seconds(pattern, line, _SIZE // 4) + 0.01 for _ in range(3))
 
 
 @contextmanager
 def _timer() -> Iterator[Callable[[], object]]:
-    """Give a function after whose last call _GivenUp is raised, once the processor has worked for _GIVE_UP_S."""
+    """Yield a function that restarts a timer, which raises _SearchTimeout after _GIVE_UP_S of CPU time."""
 
     def give_up(_number: int, _frame: object) -> None:
-        raise _GivenUp
+        raise _SearchTimeout
 
     before = signal.signal(signal.SIGVTALRM, give_up)
     try:

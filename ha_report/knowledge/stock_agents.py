@@ -15,7 +15,7 @@ def stock_parameters(agent: str | None) -> dict[str, str]:
 
 
 def programs_of(agent: str | None) -> str | None:
-    """Return the programs that an agent cannot do without, such as "pg_ctl and psql"; None if they are not known."""
+    """Return the programs that an agent requires, such as "pg_ctl and psql"; None if they are not known."""
     name = _name_of(agent)
     return name and _programs()["programs"].get(name)
 
@@ -27,7 +27,7 @@ def is_unknown_agent(agent: str | None) -> bool:
 
 
 def nearest_agent(agent: str) -> str | None:
-    """Return the agent whose name is most like that of `agent`, whatever the case of the letters."""
+    """Return the stock agent with the most similar name, ignoring case."""
     from difflib import get_close_matches  # noqa: PLC0415 - only for unknown agents
 
     names = {name.lower(): name for name in _names()}

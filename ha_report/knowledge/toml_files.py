@@ -17,8 +17,8 @@ _POSITION = when_used(r" \(at line (\d+), column (\d+)\)$")
 
 
 def parsed(text: str) -> dict[str, Any]:
-    """Return the content of a TOML text; ValueError if it is none."""
-    # A report on a healthy cluster reads no TOML.
+    """Parse a TOML text.  Raises ValueError if it is invalid."""
+    # Imported here, as a report on a healthy cluster reads no TOML.
     if sys.version_info >= (3, 11):
         import tomllib  # noqa: PLC0415
     else:
@@ -33,13 +33,13 @@ def parsed(text: str) -> dict[str, Any]:
 
 
 def _odd_character(text: str, line: int, column: int) -> str:
-    """Return words on the character at a place, if it is one that web pages and word processors put in unseen."""
+    """Describe the character at a position if it is not ASCII: web pages and word processors insert invisible ones."""
     found = text.split("\n")[line - 1][column - 1 : column]
     return "" if found.isascii() else f": U+{ord(found):04X} {unicodedata.name(found, '')}".rstrip()
 
 
 def rows_in(content: Table) -> list[Table]:
-    """Return the symptoms of a file; those that name no writer of their own have that of the file."""
+    """Return the symptoms of a file; each inherits the file's `agents` or `programs` unless it sets its own."""
     shared = {key: content[key] for key in _FOR_ALL_ROWS if key in content}
     rows = content.get("symptom", ())
     return [row if row.keys() & {*_FOR_ALL_ROWS, "event"} else {**shared, **row} for row in rows]

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from reports.summary.headline import finding_verdict
 from tests.support.incidents import diagnosed
 from tests.support.small_cases import NAMES, findings_on
@@ -44,7 +44,7 @@ def test_no_row_is_certain_that_leaves_its_cause_open():
 
 
 def test_a_row_whose_message_can_state_the_cause_leaves_it_open_without_these_words():
-    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {OPEN_CAUSE, "likely"}
+    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {CAUSE_UNKNOWN, "likely"}
 
 
 @pytest.mark.parametrize(("reason", "confidence"), [(": No space left on device", "certain"), ("", "likely")])

@@ -10,11 +10,11 @@ from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.claims.graph import TESTS
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.trace import trace_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from tests.support.growth import grows_evenly
 from tests.support.incidents import DATA, copied, incident_of
 
@@ -48,13 +48,13 @@ def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
 def test_a_proved_failure_with_an_open_cause_stays_before_a_likely_one_and_is_shown_as_likely(monkeypatch, failed):
     incident, line = failed
     likely = PLAIN._replace(evidence=(line,))
-    proved = likely._replace(rule="promote-failed", confidence=OPEN_CAUSE)
+    proved = likely._replace(rule="promote-failed", confidence=CAUSE_UNKNOWN)
     assert diagnosed_with(monkeypatch, incident, likely, proved) == [proved._replace(confidence="likely")]
 
 
 def test_an_open_cause_does_not_move_a_finding_down(monkeypatch, failed):
     incident, _ = failed
-    first = PLAIN._replace(rule="node-lost", confidence=OPEN_CAUSE)
+    first = PLAIN._replace(rule="node-lost", confidence=CAUSE_UNKNOWN)
     later = PLAIN._replace(confidence="certain", time=NOON + timedelta(minutes=5))
     assert diagnosed_with(monkeypatch, incident, later, first) == [first._replace(confidence="likely"), later]
 

@@ -81,7 +81,7 @@ def test_the_trace_shows_each_hypothesis_with_its_status(tmp_path):
     found(tmp_path, {"red/messages": [f"May  4 10:00:00 red ledger(app)[70]: ERROR: {DENIED}", result("start")]})
     lines = CliRunner().invoke(show, ["--trace", str(tmp_path)]).output.splitlines()
     tested = [line.removeprefix("  hypothesis: ").partition(": ")[0] for line in lines if "hypothesis: " in line]
-    assert tested[:3] == ["inferred, rule", "inferred, row, chosen", "open, candidate"]
+    assert tested[:3] == ["likely, rule", "likely, row, chosen", "possible, candidate"]
 
 
 @pytest.mark.parametrize(

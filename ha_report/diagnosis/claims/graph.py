@@ -21,7 +21,7 @@ from ha_report.diagnosis.claims.subjects import (
     has_cost_a_node,
 )
 from ha_report.diagnosis.investigation.hypothesis import Basis
-from ha_report.diagnosis.rule_definition import Rule, rank_of
+from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
@@ -32,6 +32,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.tolerances import CLOCKS_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
 
 Claims = Mapping[int, Finding]
@@ -66,7 +67,7 @@ def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Ite
         finding = claims[number]
         return (
             rules[finding.rule].last_resort,
-            rank_of(finding.confidence),
+            finding_rank(finding.confidence),
             finding.claim.depth,
             -len(explained[number]),
         )
@@ -181,7 +182,9 @@ def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
         found += [source for source in needed if _was_broken_then(claims[source], effect)]
         if found:
             yield Edge(
-                min(found, key=lambda source: (rank_of(claims[source].confidence), source)), Relation.CAUSES, target
+                min(found, key=lambda source: (finding_rank(claims[source].confidence), source)),
+                Relation.CAUSES,
+                target,
             )
 
 

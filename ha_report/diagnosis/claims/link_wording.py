@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
 from ha_report.diagnosis.investigation.trigger_in_headline import fitted
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, with_shown_confidence
+from ha_report.diagnosis.rule_definition import with_shown_confidence
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of
@@ -27,6 +27,7 @@ from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Top
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 _OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
@@ -50,7 +51,7 @@ def findings_in_words(
         _add_once(incident, findings, addition)
     if findings:
         findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_on_other_nodes(incident, findings)))
-    if findings and findings[0].confidence != "certain":
+    if findings and findings[0].confidence != CERTAIN:
         findings[0] = findings[0]._replace(
             parts=(*findings[0].parts, *islice(_stray_errors(incident, findings), _QUOTED))
         )
@@ -77,11 +78,11 @@ def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[P
     """Yield the leads among the pasted lines that no finding tells: the reason is often in words that no rule knows."""
     first = findings[0]
     taken = {
-        (line.file, line.line) for other in findings[1:] if other.confidence != "possible" for line in other.evidence
+        (line.file, line.line) for other in findings[1:] if other.confidence != POSSIBLE for line in other.evidence
     }
     taken |= {(line.file, line.line) for part in first.parts for line in part.proof}
     known = [first.title, first.cause, *(part.sentence for part in first.parts)]
-    least = Weight.REASON if first.symptom and first.confidence != OPEN_CAUSE else Weight.TROUBLE
+    least = Weight.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Weight.TROUBLE
     resource, node = (base_name(first.resource), first.node) if first.resource else (None, None)
     for line in leads_of(incident, Trouble(TroubleKind.MESSAGE, resource, node)):
         is_new = line.source not in taken and not is_mentioned(line.words, *known)
@@ -149,7 +150,7 @@ def _with_cause(incident: Incident, effect: Finding, cause: Finding, place: int)
     if effect.claim.depth != Depth.STATE:
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
     return linked._replace(
-        confidence="likely", cause=Phrase.joined([sentence, cause.cause]), parts=cause.parts, remedy=cause.remedy
+        confidence=LIKELY, cause=Phrase.joined([sentence, cause.cause]), parts=cause.parts, remedy=cause.remedy
     )
 
 

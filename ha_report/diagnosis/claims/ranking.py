@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.claims.subjects import affected_resources, failures_of_each, has_cost_a_node
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
-from ha_report.diagnosis.rule_definition import Rule, rank_of
+from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.facts.all_facts import fact_with_id
@@ -26,6 +26,7 @@ from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.story.chapters import chapters, is_outdated
 from ha_report.incident.tolerances import OLD_FINDING
+from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
 
 SEVERITIES = ("error", "warning", "notice")
@@ -94,7 +95,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             outage=outage,
             spared_nodes=outage > OutageRelevance.NONE and not has_cost_a_node(incident, finding),
             later_incidents=later.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
-            confidence=rank_of(finding.confidence),
+            confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
     return _state_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))

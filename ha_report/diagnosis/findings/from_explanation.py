@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.faults.paths import correction
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, HypothesisStatus
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
@@ -28,7 +28,7 @@ from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Tes
 from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import listed
-from ha_report.knowledge.model import OPEN_CAUSE
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE, RULED_OUT, shown_confidence
 from ha_report.translation import Phrase
 
 _MOST_OTHER_FAULTS = 3  # sentences on them
@@ -70,7 +70,7 @@ def explained(
     row = known.row if known else None
     sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
     tested = (
-        Tested(each.basis.value, each.status.name, each.clause, _is_same(each, cause))
+        Tested(each.basis.value, shown_confidence(each.confidence), each.clause, _is_same(each, cause))
         for each in explanation.hypotheses
     )
     said = [*_quotations(incident, explanation, alike)]
@@ -80,7 +80,11 @@ def explained(
         cause=cause.cause,
         parts=(
             *said,
-            *(part for part in draft.parts if is_own or cause.time_helps or part.aspect is not Aspect.OPEN),
+            *(
+                part
+                for part in draft.parts
+                if is_own or cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN
+            ),
             *_facts(explanation),
             Part(Aspect.OPEN, _caveat(explanation)),
             *_not_gathered(incident, explanation),
@@ -106,7 +110,7 @@ def explained(
 def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
     """Say whether a deciding line is all that is known of the cause."""
     cause = explanation.cause
-    if explanation.fault or cause.status is HypothesisStatus.SHOWN or cause.time_helps:
+    if explanation.fault or cause.confidence == CERTAIN or cause.longer_timeout_may_help:
         return False
     if cause.basis is Basis.RULE:
         return draft.claim.only_quotes
@@ -128,14 +132,12 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
         and not explanation.trouble.failure
     ):
         title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # the row of a daemon says what is down
-    elif cause.time_helps:
+    elif cause.longer_timeout_may_help:
         title = Phrase("{title}: {why}", title=draft.title, why=cause.clause)
     else:
         title = frame.title_for(cause.clause)
     if headline is None:
-        is_unknown = (
-            cause.basis is Basis.RULE and cause.status is HypothesisStatus.OPEN and draft.claim.is_cause_unknown
-        )
+        is_unknown = cause.basis is Basis.RULE and cause.confidence == POSSIBLE and draft.claim.is_cause_unknown
         return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
     if not _has_speaker(headline):
         whole = with_clue(title, headline.words)
@@ -144,7 +146,7 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
     if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
         return whole
     if is_address(explanation.trouble.failure) or (
-        cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != OPEN_CAUSE)
+        cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != CAUSE_UNKNOWN)
     ):
         return title
     return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
@@ -261,12 +263,10 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
     yield from [part for other in explanation.other_faults for part in other.parts][:_MOST_OTHER_FAULTS]
     candidates = [each for each in explanation.hypotheses if each.basis is Basis.CANDIDATE and cause.basis is Basis.ROW]
     for each in candidates:
-        for fact in (
-            each.parts if each.status is HypothesisStatus.RULED_OUT else ()
-        ):  # without a fact it does not apply at all
+        for fact in each.parts if each.confidence == RULED_OUT else ():  # without a fact it does not apply at all
             verdict = Phrase("The files rule out that {cause}.", cause=each.clause)
             yield fact._replace(sentence=Phrase.joined([verdict, fact.sentence]))
-    if still_open := [each for each in candidates if each.status is HypothesisStatus.OPEN]:
+    if still_open := [each for each in candidates if each.confidence == POSSIBLE]:
         causes = Phrase.joined((each.clause for each in still_open), "; ")
         yield Part(
             Aspect.OPEN,
@@ -284,7 +284,7 @@ def _remedy(
     if fault and fault.fix and (fault is explanation.cause or known is None):
         is_cure = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
         return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
-    steps = (*frame.before, *known.fix, *(own if known.time_helps else frame.after)) if known else own
+    steps = (*frame.before, *known.fix, *(own if known.longer_timeout_may_help else frame.after)) if known else own
     spoken = headline or (known.said if known and known.row and not known.row.restates else None)
     is_read = has_log(incident, trouble.node, trouble.time_us) or (
         spoken
@@ -298,7 +298,12 @@ def _remedy(
         if known is None:  # the files have the reason, so nobody needs to search for it
             searches = set(look_closer(incident, trouble.resource, trouble.node, trouble.time_us))
             steps = tuple(step for step in steps if step not in searches)
-        elif known.row and known.row.restates and reason.origin is MessageOrigin.SERVICE and not known.time_helps:
+        elif (
+            known.row
+            and known.row.restates
+            and reason.origin is MessageOrigin.SERVICE
+            and not known.longer_timeout_may_help
+        ):
             steps = *frame.before, *frame.after
         if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
             first = first or _about(incident, trouble, reason, alike)
@@ -350,7 +355,7 @@ def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = F
 def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part]:
     """Yield which files might have told a cause that is open."""
     trouble = explanation.trouble
-    if explanation.fault or explanation.cause.status is HypothesisStatus.SHOWN or not trouble.lasts or not trouble.node:
+    if explanation.fault or explanation.cause.confidence == CERTAIN or not trouble.lasts or not trouble.node:
         return
     files = _own_files(incident, trouble, only_protected=True)
     if files:

@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_explanation import FindingFrame, explaine
 from ha_report.diagnosis.impact.from_facts import explaining
 from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, HypothesisStatus
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_of
@@ -35,6 +35,7 @@ from ha_report.incident.results.finding import Aspect, Finding, Part, Tested
 from ha_report.incident.tolerances import FAILURES_APART
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import date_and_clock, listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
@@ -117,7 +118,7 @@ def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> F
         time=date_and_clock(time_us),
     )
     chosen = (each for each in first.claim.tested if each.is_chosen)
-    tested = (Tested(Basis.COMPARED.value, HypothesisStatus.INFERRED.name, clause, is_chosen=True), *chosen)
+    tested = (Tested(Basis.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
     return Finding(
         severity=first.severity,
         confidence=first.confidence,
@@ -143,7 +144,10 @@ def _explained(
         members = {each.trouble.failure for each in alike}
         same = [failure for failure in failures if failure in members]
         own = draft if same == failures else _draft(incident, same, conclude(same), following(same))
-        best = min(alike, key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, each.cause.status))
+        best = min(
+            alike,
+            key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, rank_of(each.cause.confidence)),
+        )
         if len(failures) > 1:
             nodes = listed(failure.node or Phrase("the node") for failure in same)
             best = explain(incident, best.trouble, hypothesis_of(own), nodes=nodes)
@@ -174,7 +178,7 @@ def _is_alike(one: Explanation, other: Explanation) -> bool:
     A unit fails with the same code for any reason, so for one only the explanation counts.
     """
     is_unit = unit_name(one.trouble.agent) is not None and one.trouble.node != other.trouble.node
-    proved = [each.cause.basis is Basis.FAULT and each.cause.status is HypothesisStatus.SHOWN for each in (one, other)]
+    proved = [each.cause.basis is Basis.FAULT and each.cause.confidence == CERTAIN for each in (one, other)]
     if all(proved) or (is_unit and all(each.cause.basis is Basis.FAULT for each in (one, other))):
         return one.cause.key == other.cause.key
     if is_unit and (any(proved) or _has_cause(one) != _has_cause(other)):

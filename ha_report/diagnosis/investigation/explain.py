@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.investigation.error_classes import class_row, classified, values_of
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, HypothesisStatus
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
 from ha_report.diagnosis.investigation.preceding_events import failure_before, job_before
 from ha_report.diagnosis.investigation.program_messages import (
@@ -27,7 +27,8 @@ from ha_report.incident.model.core import has_name
 from ha_report.incident.operations.failure_wording import exited_with, reported_reason
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.model import Trouble, TroubleKind
-from ha_report.knowledge.model import FAULT, OPEN_CAUSE
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, Confidence
+from ha_report.knowledge.model import FAULT
 from ha_report.translation import Phrase
 
 _MOST_LEADS = 5  # that are tested, and in which the names of faulty things are looked for
@@ -57,15 +58,15 @@ def explain(
     reason = _reason(incident, trouble)
     leads = _new_leads(incident, trouble, known, of_rule)
     quoted = _worth_quoting(trouble, stated, leads)
-    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.status is not HypothesisStatus.SHOWN else quoted)
+    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.confidence != CERTAIN else quoted)
     faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
-    fault = _naming(faults[0], said) if faults and faults[0].status is not HypothesisStatus.OPEN else None
+    fault = _naming(faults[0], said) if faults and faults[0].confidence != POSSIBLE else None
     is_known = known is not None and not _restates(known)
     if fault and is_known and fault.only_locates and not fault.clause:
         fault = fault._replace(fix=())  # the row says what to do
     cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else stated
     has_reason = any(line.weight is Weight.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
-    is_open = fault is None and not is_known and not has_reason and stated.status is not HypothesisStatus.SHOWN
+    is_open = fault is None and not is_known and not has_reason and stated.confidence != CERTAIN
     before = (_of_earlier(incident, trouble, of_rule.confidence) or job_before(incident, trouble)) if is_open else None
     if before and before.clause:
         cause = fault = before
@@ -77,7 +78,7 @@ def explain(
             *of_rows,
             *faults,
             *filter(None, [before]),
-            *(Hypothesis(Basis.LEAD, "possible", line.words) for line in leads),
+            *(Hypothesis(Basis.LEAD, POSSIBLE, line.words) for line in leads),
         ),
         known,
         fault,
@@ -92,25 +93,20 @@ def explain(
     )
 
 
-def _of_earlier(incident: Incident, trouble: Trouble, confidence: str) -> Hypothesis | None:
+def _of_earlier(incident: Incident, trouble: Trouble, confidence: Confidence) -> Hypothesis | None:
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
     earlier = failure_before(incident, trouble)
-    found = explain(incident, earlier, Hypothesis(Basis.RULE, "possible", "")) if earlier else None
-    if (
-        found is None
-        or found.cause.basis is Basis.RULE
-        or found.cause.status is HypothesisStatus.OPEN
-        or _restates(found.cause)
-    ):
+    found = explain(incident, earlier, Hypothesis(Basis.RULE, POSSIBLE, "")) if earlier else None
+    if found is None or found.cause.basis is Basis.RULE or found.cause.confidence == POSSIBLE or _restates(found.cause):
         return None
     cause = found.cause
     return cause._replace(
         basis=Basis.EARLIER,
-        confidence=OPEN_CAUSE if confidence == OPEN_CAUSE else "likely",
+        confidence=CAUSE_UNKNOWN if confidence == CAUSE_UNKNOWN else LIKELY,
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
         said=cause.said or found.headline,
         row=None,
-        time_helps=False,
+        longer_timeout_may_help=False,
     )
 
 
@@ -130,11 +126,11 @@ def _general_words(found: FoundSymptom | None) -> str | None:
 
 def _as_sure_as_its_words(known: Hypothesis, found: FoundSymptom, of_rule: Hypothesis) -> Hypothesis:
     """Return the hypothesis of a row with the confidence that its message gives it."""
-    if known.status is HypothesisStatus.SHOWN and _general_words(found):
-        return known._replace(confidence="likely")
+    if known.confidence == CERTAIN and _general_words(found):
+        return known._replace(confidence=LIKELY)
     return (
         known._replace(confidence=of_rule.confidence)
-        if known.time_helps and known.status is not HypothesisStatus.SHOWN
+        if known.longer_timeout_may_help and known.confidence != CERTAIN
         else known
     )
 
@@ -192,7 +188,7 @@ def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> b
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # another row knows it, and lost against this one
     is_own_reason = lead.origin is MessageOrigin.SERVICE and lead.weight is Weight.REASON
-    return known.status is not HypothesisStatus.SHOWN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
+    return known.confidence != CERTAIN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
 
 
 def _headline(
@@ -227,13 +223,13 @@ def _needs(
     is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
     is_final = is_own_reason and trouble.timed_out and has_given_up(incident, trouble)
     if stated.row:
-        has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == OPEN_CAUSE
+        has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == CAUSE_UNKNOWN
         is_last_word = has_ended and lead.origin is MessageOrigin.SERVICE
-        return _restates(stated) or is_last_word or (is_final and stated.status is not HypothesisStatus.SHOWN)
+        return _restates(stated) or is_last_word or (is_final and stated.confidence != CERTAIN)
     if trouble.timed_out or trouble.failure is None:
         return is_final
     if reason is None:
-        return lead.origin is not MessageOrigin.PASTE or stated.status is HypothesisStatus.OPEN
+        return lead.origin is not MessageOrigin.PASTE or stated.confidence == POSSIBLE
     if lead.origin is not MessageOrigin.AGENT:
         return is_own_reason or clarity(reason.words) < Clarity.EVENT
     is_only_reason = is_mentioned(reason.words, stated.clause) and not is_mentioned(lead.words, reason.words)
@@ -292,9 +288,9 @@ def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypot
     if fault and (other.key == fault.key or (other.only_locates and not other.clause)):
         return False
     if fault is None:
-        return stated.status is not HypothesisStatus.SHOWN
+        return stated.confidence != CERTAIN
     differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)
-    return other.status is HypothesisStatus.SHOWN or (fault.status is not HypothesisStatus.SHOWN and differs)
+    return other.confidence == CERTAIN or (fault.confidence != CERTAIN and differs)
 
 
 def _of_other_programs(incident: Incident, trouble: Trouble) -> list[Hypothesis]:
@@ -307,6 +303,6 @@ def _of_other_programs(incident: Incident, trouble: Trouble) -> list[Hypothesis]
     )
     return [
         Hypothesis(
-            Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, quotes(incident, [line.source])),)
+            Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, quotes(incident, [line.source])),)
         )
     ]

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
@@ -39,9 +39,9 @@ from ha_report.incident.results.finding import Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
-_CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
 _ERRORS_OF_FAULTS = {
     "no-path": (Error.MISSING,),
     "no-access": (Error.DENIED, Error.MISSING, Error.READ_ONLY),
@@ -72,7 +72,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
         _as_far_as_named(inquiry, fault) for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)
     )
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
-        faults = [fault for fault in faults if fault.bearing is Bearing.PROVED]
+        faults = [fault for fault in faults if fault.confidence == CERTAIN]
     others = [dict(_elsewhere(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
     return tuple(_hypothesis(inquiry.node, *each) for each in zip(faults, others, strict=True))
 
@@ -80,7 +80,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
 def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
     return Hypothesis(
         Basis.FAULT,
-        _CONFIDENCES[fault.bearing],
+        fault.confidence,
         fault.title,
         parts=(*fault.parts, *_also_on(fault, others)),
         fix=tuple(_for_all_nodes({node: fault, **others})),
@@ -176,11 +176,7 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a difference that no message proves is in a file that was changed after the first failure."""
     status, failed_us = status_of(inquiry.incident, inquiry.node, fault.thing), inquiry.trouble.time_us
-    if (
-        fault.bearing is Bearing.PROVED
-        or fault.kind not in ("no-access", "other-content")
-        or not (status and failed_us)
-    ):
+    if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
         return False
     return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
 
@@ -188,7 +184,7 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
 def _as_far_as_named(inquiry: Inquiry, fault: Fault) -> Fault:
     """Return the fault of a path as a mere circumstance, unless a message has that path or the error that it causes."""
     errors = _ERRORS_OF_FAULTS.get(fault.kind)
-    if errors is None or fault.bearing is not Bearing.NAMED or inquiry.reports(*errors):
+    if errors is None or fault.confidence != LIKELY or inquiry.reports(*errors):
         return fault
     is_named = any(posixpath.basename(fault.thing) in each.words and not each.errors for each in inquiry.messages)
-    return fault if is_named else fault._replace(bearing=Bearing.NEARBY)
+    return fault if is_named else fault._replace(confidence=POSSIBLE)

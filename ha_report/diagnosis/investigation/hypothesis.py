@@ -1,33 +1,14 @@
 """A hypothesis: something that may explain a trouble, and what the files say of it."""
 
-from enum import Enum, IntEnum
+from enum import Enum
 from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.program_messages import ProgramMessage
 from ha_report.incident.model.core import Source
 from ha_report.incident.results.finding import Part
 from ha_report.incident.troubles.model import Trouble
-from ha_report.knowledge.model import OPEN_CAUSE, Symptom
-
-RULED_OUT = "ruled out"  # instead of a confidence
-
-
-class HypothesisStatus(IntEnum):
-    """What the files say of a hypothesis, the strongest first."""
-
-    SHOWN = 0  # the message itself states it, or a message and a fact agree
-    INFERRED = 1  # one of them points to it, and nothing contradicts it
-    OPEN = 2  # the files lack the fact that would decide
-    RULED_OUT = 3  # a fact contradicts it
-
-
-_STATUSES = {
-    "certain": HypothesisStatus.SHOWN,
-    OPEN_CAUSE: HypothesisStatus.INFERRED,
-    "likely": HypothesisStatus.INFERRED,
-    "possible": HypothesisStatus.OPEN,
-    RULED_OUT: HypothesisStatus.RULED_OUT,
-}
+from ha_report.knowledge.confidence import Confidence
+from ha_report.knowledge.model import Symptom
 
 
 class Basis(Enum):
@@ -47,7 +28,7 @@ class Hypothesis(NamedTuple):
     """A possible cause, with all that a finding says if it is chosen."""
 
     basis: Basis
-    confidence: str
+    confidence: Confidence
     clause: str  # what is wrong, for a title; empty if the program's own words are the better title
     cause: str = ""  # sentences
     said: ProgramMessage | None = None  # the message on which it rests
@@ -60,12 +41,7 @@ class Hypothesis(NamedTuple):
     thing: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
     only_locates: bool = False  # it says where to look, so a row that says what is wrong stays the cause
-    time_helps: bool = False  # the operation timed out, and may only have needed longer
-
-    @property
-    def status(self) -> HypothesisStatus:
-        """What the files say of it."""
-        return _STATUSES[self.confidence]
+    longer_timeout_may_help: bool = False  # the operation timed out, and may only have needed longer
 
 
 class Explanation(NamedTuple):

@@ -6,7 +6,6 @@ from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.advice.absent_nodes import find_out, look_at_stall
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode
 from ha_report.incident.facts.model import lines
@@ -19,6 +18,7 @@ from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of, tok
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 WHY_FROZEN = Phrase(
@@ -48,7 +48,7 @@ def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> l
 def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
-        yield Hypothesis(Basis.FAULT, "certain", request.reason, sources=lines(*request.sources), thing=request.reason)
+        yield Hypothesis(Basis.FAULT, CERTAIN, request.reason, sources=lines(*request.sources), thing=request.reason)
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _of_panic(node, panic)
     elif end and end.how is ShutdownKind.WATCHDOG:
@@ -61,7 +61,7 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
         yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall.length), WHY_FROZEN)
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
-        yield Hypothesis(Basis.FAULT, "certain", card.fault, sources=sources, fix=card.remedy, thing=card.nic)
+        yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, thing=card.nic)
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
     if may_have_run and (stall := blind_observer(incident, episode.departure)):
         clause = Phrase(
@@ -74,13 +74,13 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
     reports = logged_during(incident, node, trouble.period, "connection-lost")
     if report := next((event for event in reports if "cluster layer" in event.text), None):
         clause, fix = Phrase("corosync exited while the machine was up"), tuple(find_out(incident, node, noticed_us))
-        yield Hypothesis(Basis.FAULT, OPEN_CAUSE, clause, sources=lines(report), fix=fix, thing="corosync")
+        yield Hypothesis(Basis.FAULT, CAUSE_UNKNOWN, clause, sources=lines(report), fix=fix, thing="corosync")
 
 
 def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypothesis:
     return Hypothesis(
         Basis.FAULT,
-        "certain",
+        CERTAIN,
         clause,
         cause,
         parts=deciding_timeout(incident, stall.node),
@@ -111,7 +111,7 @@ def _of_panic(node: str, panic: Panic) -> Hypothesis:
         )
         fix = (step,)
     clause = Phrase("its kernel panicked ({reason})", reason=panic.reason)
-    return Hypothesis(Basis.FAULT, "certain", clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
+    return Hypothesis(Basis.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
 
 
 def _of_watchdog(end: BootEnd) -> Hypothesis:
@@ -127,7 +127,7 @@ def _of_watchdog(end: BootEnd) -> Hypothesis:
         clause = Phrase("{why}, so the sbd watchdog reset the machine", why=_OF_CLUSTER[end.lacked[0]])
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(each.file, each.line) for each in end.sources)
-    confidence = "certain" if end.is_stated else "likely"
+    confidence = CERTAIN if end.is_stated else LIKELY
     return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, thing=f"sbd {end.lacked[0]}")
 
 

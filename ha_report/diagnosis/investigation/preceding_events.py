@@ -16,6 +16,7 @@ from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import shortened
+from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
@@ -54,7 +55,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
         if len(before) > len(proof) or not last_good_stay(incident, failure.resource, None, None):
             return None
         sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
-        return Hypothesis(Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, proof),))
+        return Hypothesis(Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
     sentence = Phrase(
         "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
         **words,
@@ -66,7 +67,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
     clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
     parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
-    return Hypothesis(Basis.COINCIDENCE, "likely", clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+    return Hypothesis(Basis.COINCIDENCE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
 
 
 def onset_of(incident: Incident, resource: str, failed_us: int) -> int:

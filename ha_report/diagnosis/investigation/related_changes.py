@@ -41,6 +41,7 @@ from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Top
 from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import clock, date_and_clock, listed
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
@@ -139,7 +140,7 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]], *, has_f
     """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
     claim, steps = finding.claim, finding.remedy
     edits = [same for same in touching if same[-1].kind in (FILE, PACKAGE) and same[-1].effect != CHANGED]
-    is_known = finding.confidence == "certain" or names_a_cause(finding.symptom)
+    is_known = finding.confidence == CERTAIN or names_a_cause(finding.symptom)
     is_open = not (claim.faulty or is_known or claim.over_us)
     if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
         return steps
@@ -239,7 +240,7 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
         else ("resource-agents",) * agent.startswith("ocf:heartbeat:"),
         paths=frozenset(_PATH.findall(values)),
         message="\n".join(said),
-        faulty=finding.claim.faulty if finding.confidence == "certain" else None,
+        faulty=finding.claim.faulty if finding.confidence == CERTAIN else None,
     )
 
 

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.investigation.error_classes import values_of
 from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
-from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis, HypothesisStatus
+from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
@@ -30,7 +30,8 @@ from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import clean
 from ha_report.knowledge.base import needs_service
-from ha_report.knowledge.model import OPEN_CAUSE, Advice, CandidateCause, CommandStep, Step, Symptom
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
+from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.translation import Phrase
 
 _MOST_LINES = 30  # of an agent, its last ones: one that waits repeats its messages
@@ -60,10 +61,10 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
     results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
     checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
     logged = Phrase("At that time the log says: {line}.", line=words_of(proof[0])) if proof else ""
-    is_shared = row.is_of_configuration and row.confidence == "certain"
+    is_shared = row.is_of_configuration and row.confidence == CERTAIN
     of_row = Hypothesis(
         Basis.ROW,
-        "likely" if users and found.proof == OPEN_CAUSE else found.proof,
+        LIKELY if users and found.proof == CAUSE_UNKNOWN else found.proof,
         _worded(row, row.title, inquiry.named),
         _worded(row, row.cause, inquiry.named),
         statement_with(incident, trouble, found.message),
@@ -74,7 +75,7 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         row=row,
         key=(row.id, sentence(row.title, found.groups)),
         also_on=tuple(cluster_nodes(incident)) if is_shared else (),
-        time_helps=trouble.timed_out and row.time_helps and not found.of_service,
+        longer_timeout_may_help=trouble.timed_out and row.longer_timeout_may_help and not found.of_service,
     )
     hypotheses = [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
     return _held_against(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
@@ -88,13 +89,13 @@ def _held_against(
     if result.holds is None or (result.holds and not found.agent_known):
         return hypotheses
     if result.holds:
-        return [of_row._replace(confidence="certain", sources=(*of_row.sources, *result.sources)), *others]
+        return [of_row._replace(confidence=CERTAIN, sources=(*of_row.sources, *result.sources)), *others]
     proof = quotes(inquiry.incident, result.sources)
     if not result.is_sure:
         doubt = Part(Aspect.CAUSE, result.fact, proof)
         return [
             each._replace(
-                confidence="likely" if each.status is HypothesisStatus.SHOWN else each.confidence,
+                confidence=LIKELY if each.confidence == CERTAIN else each.confidence,
                 parts=(*each.parts, doubt),
             )
             if each.row
@@ -102,7 +103,7 @@ def _held_against(
             for each in hypotheses
         ]
     unexplained = of_row._replace(
-        confidence="possible",
+        confidence=POSSIBLE,
         clause=Phrase("the files contradict its error message"),
         cause="",
         fix=_remedy(inquiry, _READ_LOG),
@@ -147,7 +148,7 @@ def _of_candidate(
     inquiry = inquiry._replace(named={**inquiry.named, **result.names})
     clause = sentence(candidate.say, inquiry.named)
     if not result.holds:
-        aspect, confidence = (Aspect.OPEN, "possible") if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
+        aspect, confidence = (Aspect.OPEN, POSSIBLE) if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
         facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
         return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
     because = Phrase("{title}, because {why}", title=_worded(row, row.title, inquiry.named), why=clause)
@@ -158,7 +159,7 @@ def _of_candidate(
     )
     return of_row._replace(
         basis=Basis.CANDIDATE,
-        confidence=candidate.confidence if result.is_sure and found.agent_known else "likely",
+        confidence=candidate.confidence if result.is_sure and found.agent_known else LIKELY,
         clause=_worded(row, candidate.title, inquiry.named) if candidate.title else because,
         cause=Phrase.joined([_worded(row, candidate.cause or row.cause, inquiry.named), result.fact]),
         said=statement_with(incident, inquiry.trouble, message) if message else of_row.said,
@@ -166,7 +167,7 @@ def _of_candidate(
         fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
         key=(*of_row.key, candidate.say),
         also_on=tuple(waiting),
-        time_helps=of_row.time_helps and candidate.time_helps,
+        longer_timeout_may_help=of_row.longer_timeout_may_help and candidate.longer_timeout_may_help,
     )
 
 

@@ -11,6 +11,7 @@ from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
 from ha_report.incident.lines.message_form import is_general
 from ha_report.incident.wording.phrases import clean, without_loose_end
 from ha_report.knowledge.base import cached_by_site, symptoms
+from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
@@ -40,7 +41,7 @@ class FoundSymptom(NamedTuple):
     def proof(self) -> str:
         """Return the confidence in the cause."""
         proof = self.symptom.confidence_with(self.groups)
-        return proof if self.agent_known or proof == "possible" else "likely"
+        return proof if self.agent_known or proof == POSSIBLE else LIKELY
 
 
 def symptom_in_messages(

@@ -24,6 +24,7 @@ from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ALL, OF_ONE_AGENT, Symptom
 
 _LONG_MATCH = 30  # characters
@@ -121,7 +122,7 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
 
 def _is_hearsay(found: FoundSymptom) -> bool:
     """Say whether an agent only reports, as a client, that its service did not answer or let it in."""
-    is_down = found.proof != "certain" and only_finds_service_down(found.message)
+    is_down = found.proof != CERTAIN and only_finds_service_down(found.message)
     return not found.symptom.is_of_site and (is_down or Error.LOGIN in classified(found.message).errors)
 
 

@@ -15,7 +15,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import clock
-from ha_report.knowledge.model import OPEN_CAUSE
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, POSSIBLE
 from ha_report.translation import Phrase
 
 
@@ -95,7 +95,7 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )
         return steps if actor.change else (step, *steps[place:])
-    if finding.confidence in (OPEN_CAUSE, "possible") and trouble.operation != "stop":
+    if finding.confidence in (CAUSE_UNKNOWN, POSSIBLE) and trouble.operation != "stop":
         return Phrase(
             "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
             occasion=next(_occasions(trigger)),

@@ -1,1 +1,1 @@
-"""What changed: the configuration, tickets, packages, files, commands, reboots.  `listing.changes_of` has the one list."""
+"""Finds what changed: configuration, tickets, packages, files, commands and reboots.  Start at `changes_of`."""

@@ -1,4 +1,4 @@
-"""The one list of changes.  An action that several files show is in it once."""
+"""Merges the changes from all sources into one list, and links each to the sudo command that made it."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -29,8 +29,7 @@ from ha_report.times import SECOND
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
 _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
-# From a command to its effect: any, one that the command names, and that of an editor, an upgrade or a reboot.
-_MOST_ASKED = 20  # commands before a change
+_MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 
 @per_incident
@@ -43,16 +42,16 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
     if not changes:
         return ()
     begin_us, set_up_us = _begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
-    told = (
+    relevant = (
         change
         for change in changes
         if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
     )
-    return tuple(_with_commands(sorted(told, key=lambda change: change.time_us)))
+    return tuple(_with_commands(sorted(relevant, key=lambda change: change.time_us)))
 
 
 def _begin_us(incident: Incident) -> int:
-    """Return since when the files know of the cluster: every file was changed at some time before."""
+    """Return the earliest time that the input covers; older modification times of files are not reported."""
     times = (incident.window_us[0], *(stay.begin_us for stay in placement(incident)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=1 << 62)
 
@@ -70,30 +69,32 @@ def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int
 def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes with the command that made each, and the other commands by themselves."""
     commands: dict[str | None, list[Change]] = defaultdict(list)
-    made: list[Change] = []
+    merged: list[Change] = []
     used: set[Change] = set()
     # Some logs have no fractions of a second, so that an effect can seem older than its command.
     for change in sorted(changes, key=lambda change: change.time_us - (SECOND if change.kind == COMMAND else 0)):
         if change.kind == COMMAND:
             commands[change.node].append(change)
-            made.append(change)
+            merged.append(change)
             continue
-        recent = islice(reversed(commands[change.node]), _MOST_ASKED)
-        causes = [command for command in recent if _made(command, change)]
+        recent = islice(reversed(commands[change.node]), _MAX_RECENT_COMMANDS)
+        causes = [command for command in recent if _could_have_made(command, change)]
         command = next(
             (command for command in causes if command.time_us <= change.time_us), causes[-1] if causes else None
         )
         if command is None:
-            made.append(change)
+            merged.append(change)
         else:
             used.add(command)
             sources = (*change.sources, *command.sources)
             since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
-            made.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
-    return (change for change in sorted(made, key=lambda change: change.time_us) if change not in used)
+            merged.append(
+                change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources)
+            )
+    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in used)
 
 
-def _made(command: Change, change: Change) -> bool:
+def _could_have_made(command: Change, change: Change) -> bool:
     """Say whether a command, which ran on the same node before a change, is one that makes such a change."""
     delay_us, words = change.time_us - command.time_us, (command.command or "").split()
     if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:

@@ -22,9 +22,9 @@ from ha_report.incident.model.core import Event, Evidence, Source
 CREATE, SET, DELETE = "create", "set", "delete"
 Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 
-# Lines before and behind the event of a diff that are read: at first, of a compressed log, and at most.
+# How many lines around a diff's event are read: at first, in a compressed log, and at most.
 _FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 12, 100, 1000
-_MOST_BETWEEN = 10  # lines of other programs within a diff
+_MAX_BETWEEN = 10  # lines of other programs within a diff
 _LINE = when_used(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
 _NEXT_DIFF = when_used(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
 _RESULT = when_used(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
@@ -88,8 +88,8 @@ def patches_of(incident: Incident) -> list[Patch]:
 
 def read_ahead(incident: Incident, heads: Iterable[Event]) -> None:
     """Read the lines around some events in one pass through each compressed log."""
-    for file, own in grouped(heads, lambda head: head.file).items():
-        incident.quotes.read_ahead(file, map(_compressed_range, own))
+    for file, file_heads in grouped(heads, lambda head: head.file).items():
+        incident.quotes.read_ahead(file, map(_compressed_range, file_heads))
 
 
 class _Line(NamedTuple):
@@ -101,22 +101,22 @@ class _Line(NamedTuple):
 def diff_at(incident: Incident, head: Event) -> tuple[list[_Line], PatchOrigin]:
     """Return the lines of the diff to which an event belongs, and who asked for it."""
     host = incident.fields_of(next(_lines_from(incident, head, 1), Evidence("", 0, "")).text).node
-    behind, origin = _part_of_diff(incident, head, host, _lines_from(incident, head, 1))
+    after, origin = _part_of_diff(incident, head, host, _lines_from(incident, head, 1))
     if "@epoch=" not in head.text:
-        return behind, origin
+        return after, origin
     # Deletions are logged before the new epoch.
     before, _ = _part_of_diff(incident, head, host, _lines_from(incident, head, -1))
-    return [*reversed(before), *behind], origin
+    return [*reversed(before), *after], origin
 
 
 def _part_of_diff(
     incident: Incident, head: Event, host: str | None, lines: Iterable[Evidence]
 ) -> tuple[list[_Line], PatchOrigin]:
-    """Return the lines of a diff up to its border in one direction; a central log has those of other hosts between."""
+    """Return the lines of a diff in one direction, skipping other hosts' lines in a central log."""
     found: list[_Line] = []
     last = head.line
     for line in lines:
-        if abs(line.line - last) > _MOST_BETWEEN:
+        if abs(line.line - last) > _MAX_BETWEEN:
             break
         fields = incident.fields_of(line.text)
         message = fields.message.replace("#011", "\t") if fields.node == host else ""
@@ -215,14 +215,14 @@ def _changed_elements(lines: Sequence[_Line]) -> dict[tuple[str, str | None], tu
     found = {
         (root.tag, root.get("id")): (Edit(SET, None, root, sources[root]), True) for root in roots if root.tag != "cib"
     }
-    waiting: list[tuple[Path, Element]] = [
+    pending: list[tuple[Path, Element]] = [
         ((), section) for root in roots if root.tag == "cib" for section in root.iterfind("configuration/*")
     ]
-    for parents, element in waiting:
+    for parents, element in pending:
         path = (*parents, (element.tag, element.get("id")))
         is_whole = element.attrib.pop(_MARKER, None) is not None
         if is_whole or not len(element):
             found[path[-1]] = Edit(SET, path, element, sources[element]), is_whole
         else:
-            waiting += [(path, child) for child in element]
+            pending += [(path, child) for child in element]
     return found

@@ -1,4 +1,4 @@
-"""Follows the configuration from epoch to epoch, by the diffs in the logs and by the CIBs among the files."""
+"""Reconstructs the changes of the configuration from epoch to epoch, using logged diffs and saved CIBs."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ _STATE = when_used(
     r"|attributes (?:lpa_\w+_lpt|hana_\S+|\S+-data-status|master-\S+|\S+-(?:last-committed|no-grastate|safe-to-bootstrap))"
 )
 _SWITCHES = ("attributes standby", "attributes maintenance", "property maintenance-mode")
-_OFTEN = 20  # a program, and no person, sets a property or a node's attribute more often than this
+_MAX_MANUAL_CHANGES = 20  # a property or node attribute that changes more often is set by a program
 
 
 class Followed(NamedTuple):
@@ -31,26 +31,26 @@ class Followed(NamedTuple):
 
 def followed(incident: Incident) -> Followed:
     """Return the changes in order of their epochs, without the state that programs keep in the configuration."""
-    saved, patches = _thinned(saved_configurations(incident)), patches_of(incident)
-    follower = _Follower(incident, saved[0] if saved else None)
+    saved, patches = _sampled(saved_configurations(incident)), patches_of(incident)
+    tracker = _ConfigurationTracker(incident, saved[0] if saved else None)
     logged = {patch.epoch: patch.time_us for patch in patches}
     steps: list[tuple[int, bool, Patch | Saved]] = [(patch.time_us, False, patch) for patch in patches]
     steps += [(logged.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
     changes = [
         change
         for _, _, step in sorted(steps, key=lambda step: step[:2])
-        for change in (follower.after_patch(step) if isinstance(step, Patch) else follower.after_cib(step))
+        for change in (tracker.after_patch(step) if isinstance(step, Patch) else tracker.after_cib(step))
     ]
-    return Followed(_without_state(_with_users(changes, saved, logged)), follower.first_resources_us)
+    return Followed(_without_state(_with_users(changes, saved, logged)), tracker.first_resources_us)
 
 
-def _thinned(saved: list[Saved]) -> list[Saved]:
+def _sampled(saved: list[Saved]) -> list[Saved]:
     half = MOST_CIBS // 2
     return saved if len(saved) <= MOST_CIBS else saved[: -half : len(saved) // half] + saved[-half:]
 
 
-class _Follower:
-    """Knows the configuration up to an epoch."""
+class _ConfigurationTracker:
+    """Keeps the current configuration while diffs and CIBs are applied in order."""
 
     def __init__(self, incident: Incident, first: Saved | None) -> None:
         self._incident = incident
@@ -79,7 +79,7 @@ class _Follower:
         return [] if patch.is_of_cluster else changes
 
     def after_cib(self, cib: Saved) -> list[Change]:
-        """Return what a CIB shows that no diff did."""
+        """Return the changes that a saved CIB reveals beyond the logged diffs."""
         epoch = cib.revision.epoch
         if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + INPUT_BEHIND_DIFF):
             return []
@@ -130,5 +130,5 @@ def _without_state(changes: list[Change]) -> list[Change]:
         if change.kind != SETTING
         or change.resources
         or change.name in _SWITCHES
-        or not (_STATE.fullmatch(change.name or "") or counts[change.subject, change.name] > _OFTEN)
+        or not (_STATE.fullmatch(change.name or "") or counts[change.subject, change.name] > _MAX_MANUAL_CHANGES)
     ]

@@ -7,7 +7,7 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
-MOST_CIBS = 200  # that are read again; of more, the latest half, and the older ones at even distances
+MOST_CIBS = 200  # that are compared; beyond this, half are the latest ones and half are evenly spaced
 MOST_DIFFS = 5000  # agents that keep their state in the CIB make one a minute
 
 

@@ -11,19 +11,19 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.tolerances import FILE_INSTALLED
 from ha_report.times import SECOND
 
-# What running programs write themselves.
-_WRITTEN = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
-_PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+# Paths that running programs write to.
+_RUNTIME_DATA = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
+_VOLATILE = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
 # Directories of the system; with their usual owner and mode, a new ctime means nothing.
-_OF_SYSTEM = when_used(
+_SYSTEM_DIRECTORY = when_used(
     r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
 )
-# What only runs the command that follows.
+# Wrappers such as nice and env, which only run the command that follows.
 _WRAPPERS = when_used(
     r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
 )
 # Commands that only read, and shells, as sudo does not log what is typed into them.
-_READS = when_used(
+_READ_ONLY = when_used(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
     r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
     r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
@@ -55,11 +55,11 @@ def _files(facts: SystemFacts) -> Iterator[Change]:
     """Yield the last change of each path; a directory's content and a service's own files change all the time."""
     for status in facts.paths:
         modified_us, changed_us = status.modified_us, status.changed_us
-        if modified_us is None or status.kind not in ("file", "directory") or _PASSING.match(status.path):
+        if modified_us is None or status.kind not in ("file", "directory") or _VOLATILE.match(status.path):
             continue
-        if status.kind == "file" and not _WRITTEN.match(status.path):
+        if status.kind == "file" and not _RUNTIME_DATA.match(status.path):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
-        is_as_shipped = _access(status) == "root:root 0755" and _OF_SYSTEM.fullmatch(status.path)
+        is_as_shipped = _access(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
         if changed_us is not None and changed_us > modified_us + FILE_INSTALLED and not is_as_shipped:
             yield Change(changed_us, FILE, CHANGED, status.path, after=_access(status), sources=(status.source,))
 
@@ -74,7 +74,7 @@ def _commands(facts: SystemFacts) -> Iterator[Change]:
         path, blank, arguments = _WRAPPERS.sub("", entry.command).partition(" ")
         program = path.rpartition("/")[2]
         command = f"{program}{blank}{arguments}"
-        if entry.time_us is not None and not _READS.match(command):
+        if entry.time_us is not None and not _READ_ONLY.match(command):
             yield Change(
                 entry.time_us, COMMAND, "ran", program, user=entry.user, command=command, sources=(entry.source,)
             )

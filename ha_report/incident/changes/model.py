@@ -1,4 +1,4 @@
-"""A change to the cluster or to a node, and the sentence that tells it."""
+"""A change to the cluster or to a node, and the sentence that describes it."""
 
 from typing import NamedTuple
 
@@ -74,9 +74,9 @@ class Change(NamedTuple):
     def what(self) -> Phrase:
         """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
         if self.kind == SETTING:
-            return _switch(self) or _timeout(self) or _setting(self)
+            return _mode_sentence(self) or _timeout_sentence(self) or _setting_sentence(self)
         if self.kind in OF_CONFIGURATION:
-            return _placement(self) or _object(self)
+            return _ban_or_move_sentence(self) or _object_sentence(self)
         if (self.kind, self.effect) == (FILE, CHANGED) and (known := _owner_or_mode(self)):
             return known
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
@@ -109,8 +109,8 @@ def _owner_or_mode(change: Change) -> Phrase | None:
     return None
 
 
-def _switch(change: Change) -> Phrase | None:
-    """Return a setting as the request that it stands for, if it is one."""
+def _mode_sentence(change: Change) -> Phrase | None:
+    """Describe a change of standby, maintenance or target-role as an action; None for other settings."""
     words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
     value = (change.after or "").lower()
     if change.name == "attributes standby":
@@ -130,7 +130,7 @@ def _switch(change: Change) -> Phrase | None:
     return None
 
 
-def _timeout(change: Change) -> Phrase | None:
+def _timeout_sentence(change: Change) -> Phrase | None:
     """Return the change of an operation of which only the timeout differs."""
     keyword, _, operation = (change.name or "").partition(" ")
     before, after = (_TIMEOUT.fullmatch(value or "") for value in (change.before, change.after))
@@ -143,7 +143,7 @@ def _timeout(change: Change) -> Phrase | None:
     return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **words)
 
 
-def _setting(change: Change) -> Phrase:
+def _setting_sentence(change: Change) -> Phrase:
     words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
     before, after = (_pair(change.name or "", value) for value in (change.before, change.after))
     if change.effect == DELETED:
@@ -155,11 +155,11 @@ def _setting(change: Change) -> Phrase:
 
 
 def _pair(name: str, value: str | None) -> str:
-    """Return a setting.  A value stays beside its name, by which a secret is recognised and masked."""
-    keyword, _, own_name = name.partition(" ")
+    """Return "name=value".  The two stay together, as secrets are recognised and masked by their names."""
+    keyword, _, bare_name = name.partition(" ")
     if keyword == "op":
-        return Phrase("the operation {name}", name=f"{own_name} {_short(value or '')}".rstrip())
-    name = name if keyword.endswith("_defaults") else own_name or name
+        return Phrase("the operation {name}", name=f"{bare_name} {_short(value or '')}".rstrip())
+    name = name if keyword.endswith("_defaults") else bare_name or name
     return name if value is None else f"{name}={quoted(_short(value))}"
 
 
@@ -172,8 +172,8 @@ def _short(text: str) -> str:
     return text if len(text) <= _LONGEST else "…"
 
 
-def _placement(change: Change) -> Phrase | None:
-    """Return a ban or a move as the request that it stands for."""
+def _ban_or_move_sentence(change: Change) -> Phrase | None:
+    """Describe a location constraint as a ban or a move; None for any other change."""
     words = {"user": change.user, "constraint": change.subject}
     if change.effect == ADDED and (move := _MOVE.fullmatch(change.after or "")):
         return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **words, **move.groupdict())
@@ -185,7 +185,7 @@ def _placement(change: Change) -> Phrase | None:
     return Phrase("{user|Someone} allowed {resource} on {node} again (constraint {constraint})", **words)
 
 
-def _object(change: Change) -> Phrase:
+def _object_sentence(change: Change) -> Phrase:
     words = {"kind": change.name, "name": change.subject, "resources": listed(change.resources)}
     if change.kind == CONSTRAINT and change.resources:
         thing = Phrase("the {kind} constraint {name} for {resources}", **words)
@@ -208,6 +208,6 @@ def differ(before: str | None, after: str | None) -> bool:
 
 
 def _may_stand_for(masked: str, value: str) -> bool:
-    """Return whether `value` has the text before the first mask of `masked`, and that behind its last one."""
+    """Return whether `value` equals `masked` before its first mask and after its last one."""
     parts = _MASK.split(masked)
     return len(parts) > 1 and value.startswith(parts[0]) and value.endswith(parts[-1])

@@ -1,4 +1,4 @@
-"""What remains of a series of changes."""
+"""Reduces a series of changes to their net effect."""
 
 from collections.abc import Iterable
 
@@ -6,7 +6,7 @@ from ha_report.incident.changes.model import ADDED, DELETED, OF_CONFIGURATION, T
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
-    """Return the changes with one for each setting or object, and without those that were taken back."""
+    """Return one change for each setting or object, leaving out those that were reverted."""
     found: dict[object, Change] = {}
     for number, change in enumerate(changes):
         if change.kind not in OF_CONFIGURATION and change.kind != TICKET:

@@ -18,7 +18,7 @@ class Saved(NamedTuple):
     file: str
     revision: Revision
     seen_us: int  # when the scheduler saved it, or when it was gathered
-    last_seen_us: int  # the same of the last file that has this epoch
+    last_seen_us: int  # likewise, for the last file with this epoch
     written_us: int | None  # of its last change, if the node's zone is that of the logs
     is_input: bool  # of the scheduler
 
@@ -46,7 +46,7 @@ def saved_configurations(incident: Incident) -> list[Saved]:
 
 
 def unchanged_configuration(incident: Incident, begin_us: int, end_us: int) -> Source | None:
-    """Return the line of a CIB whose epoch was in force for all of a time; None if no file proves that."""
+    """Return the line of a CIB whose epoch was in force throughout a period; None if no file proves that."""
     saved = saved_configurations(incident)
     place = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
     for cib in saved[max(place - 1, 0) : place + 1]:

@@ -1,4 +1,4 @@
-"""What changes where resources may run although nobody edits the configuration: tickets, and the dates in rules."""
+"""Finds changes that affect placement without an edit of the configuration: tickets, and dates in rules."""
 
 from collections import defaultdict
 from collections.abc import Iterator

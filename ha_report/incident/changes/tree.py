@@ -1,4 +1,4 @@
-"""The configuration as far as it is known at one moment, and what a diff or a later CIB changes in it."""
+"""Keeps a possibly incomplete XML tree of the configuration, and finds what a diff or a later CIB changes in it."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ _Key = tuple[str, str | None]  # tag and id
 _RESOURCES = frozenset({*RESOURCES, "template"})
 _CONSTRAINTS = {"rsc_location": "location", "rsc_colocation": "colocation", "rsc_order": "order", "rsc_ticket": "rsc_ticket"}  # fmt: skip
 _SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
-_HOLD_OBJECTS = frozenset({*SECTIONS, "fencing-topology"})
-_NAMING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # what an element keeps all its life
+_OBJECT_SECTIONS = frozenset({*SECTIONS, "fencing-topology"})
+_IDENTIFYING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # attributes that never change
 # How crmsh, pcs and Pacemaker's tools name a setting after its set.
 _USUAL_ID = when_used(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
-_DEEPEST = 30  # elements; real ones are nested less than ten deep
+_MAX_DEPTH = 30  # elements; real ones are nested less than ten deep
 
 
 class _Value(NamedTuple):
@@ -51,10 +51,10 @@ class _View(NamedTuple):
 
 
 class Tree:
-    """The elements of a configuration.  Those that only the path of a diff names are partial."""
+    """The elements of a configuration.  An element that is known only from the path in a diff is "partial"."""
 
     def __init__(self, later: Tree | None = None) -> None:
-        """Begin with nothing; `later` has the names and places of elements of which a diff has only the id."""
+        """Start empty.  `later` supplies the names and paths of elements for which a diff has only the id."""
         self.is_whole = False
         self._later = later
         self._root = Element("configuration")
@@ -69,11 +69,11 @@ class Tree:
         tree = cls()
         tree.is_whole = True
         sections = (section for part in cib.children if part.tag == "configuration" for section in part.children)
-        waiting = [(tree._root, section, 0) for section in sections]
-        for parent, element, depth in waiting:
+        pending = [(tree._root, section, 0) for section in sections]
+        for parent, element, depth in pending:
             copy = Element(element.tag, dict(element.attrib))
             tree._attach(parent, copy, Source(file, element.line))
-            waiting += [(copy, child, depth + 1) for child in element.children if depth < _DEEPEST]
+            pending += [(copy, child, depth + 1) for child in element.children if depth < _MAX_DEPTH]
         return tree
 
     @property
@@ -82,7 +82,7 @@ class Tree:
         return self._root.find("resources/*") is not None
 
     def changes_until(self, later: Tree) -> Iterator[Change]:
-        """Yield what another configuration has changed, without times."""
+        """Yield the changes from this configuration to `later`, without times."""
         old, new = self._views(self._root), later._views(later._root)
         for key in old | new:
             for change, element in _differences(old.get(key), new.get(key)):
@@ -109,10 +109,10 @@ class Tree:
         """Make an edit, and return the objects that it touches as they were before."""
         known = self._elements.get(_key(edit.element))
         path = edit.path if edit.path is not None else self._path_of(edit.element)
-        if path is None or len(path) > _DEEPEST:
+        if path is None or len(path) > _MAX_DEPTH:
             return {}
         is_new = edit.action == CREATE and (edit.path is not None or known is None)
-        target = self._reached(path[:-1] if is_new and edit.path is None else path)
+        target = self._get_or_create(path[:-1] if is_new and edit.path is None else path)
         if is_new:
             return self._create(target, edit)
         if edit.action == DELETE:
@@ -161,26 +161,26 @@ class Tree:
             if self._elements.get(_key(inner)) is inner:
                 del self._elements[_key(inner)]
 
-    def _reached(self, path: Path) -> Element:
+    def _get_or_create(self, path: Path) -> Element:
         """Return the element at a path; those that are not known are added as partial ones."""
         parent = self._root
         for tag, name in path:
             siblings = (child for child in parent if _key(child) == (tag, name))
             element = self._elements.get((tag, name)) if _is_unique((tag, name)) else next(siblings, None)
             if element is None:
-                element = Element(tag, self._naming(tag, name, parent))
+                element = Element(tag, self._identifying_attributes(tag, name, parent))
                 self._attach(parent, element, None)
                 self._partial.add(element)
             parent = element
         return parent
 
-    def _naming(self, tag: str, name: str | None, parent: Element) -> dict[str, str]:
+    def _identifying_attributes(self, tag: str, name: str | None, parent: Element) -> dict[str, str]:
         """Return the attributes that name an element of which a diff has only the id."""
         if name is None:
             return {}
         later = self._later._elements.get((tag, name)) if self._later else None  # noqa: SLF001 - the same class
         if later is not None:
-            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _NAMING}
+            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _IDENTIFYING}
         return {"id": name, "name": name.removeprefix(f"{parent.get('id')}-")} if tag == "nvpair" else {"id": name}
 
     def _path_of(self, element: Element) -> Path | None:
@@ -205,7 +205,7 @@ class Tree:
 
     def _is_object(self, element: Element) -> bool:
         section = self._parents.get(element, self._root).tag
-        return element.tag in _RESOURCES or section in _HOLD_OBJECTS or (section, element.tag) in SETTINGS
+        return element.tag in _RESOURCES or section in _OBJECT_SECTIONS or (section, element.tag) in SETTINGS
 
     def _view(self, element: Element) -> _View:
         name = element.get("id", "")
@@ -217,7 +217,7 @@ class Tree:
             pairs = (_pairs(part, "utilization" if part.tag == "utilization" else "attributes") for part in element)
             return _View(element, OBJECT, element.get("uname") or name, dict(pair for part in pairs for pair in part))
         is_known = element not in self._partial
-        is_named_only = not is_known and all(inner.attrib.keys() <= {"id", *_NAMING} for inner in element.iter())
+        is_named_only = not is_known and all(inner.attrib.keys() <= {"id", *_IDENTIFYING} for inner in element.iter())
         text = None if is_named_only else _statement(element, is_known=is_known)
         return _View(element, CONSTRAINT if element.tag in _CONSTRAINTS else OBJECT, name, {"": _Value(text, element)})
 
@@ -240,9 +240,9 @@ def _usual_path(element: Element) -> Path | None:
     return (("crm_config", None), ("cluster_property_set", found["set"]), _key(element)) if found else None
 
 
-def _pairs(holder: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
+def _pairs(attribute_set: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
     """Yield the settings of a set; of two with one name, the first counts."""
-    for pair in reversed([*holder.iter("nvpair")]):
+    for pair in reversed([*attribute_set.iter("nvpair")]):
         yield f"{keyword} {pair.get('name') or pair.get('id-ref') or pair.get('id')}", _Value(pair.get("value"), pair)
 
 
@@ -263,9 +263,9 @@ def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[s
         yield name, _Value(_attributes(operation, "name", "role") or None, operation)
 
 
-def _attributes(element: Element, *but: str) -> str:
+def _attributes(element: Element, *excluded: str) -> str:
     """Return the attributes of an element and of those in it, in the order of their names."""
-    values = {name: value for name, value in element.attrib.items() if name not in but}
+    values = {name: value for name, value in element.attrib.items() if name not in excluded}
     for inner in element.iterfind(".//*"):
         values |= {inner.get("name", ""): inner.get("value", "")} if inner.tag == "nvpair" else inner.attrib
     return " ".join(f"{name}={quoted(value)}" for name, value in sorted(values.items()) if name != "id")
@@ -292,7 +292,9 @@ def _differences(old: _View | None, new: _View | None) -> Iterator[tuple[Change,
     for name in before | after:
         was, now = (values[name].text if name in values else None for values in (before, after))
         if differ(was, now) or name not in after:
-            effect = DELETED if name not in after else CHANGED if name in before else ADDED
+            effect = CHANGED if name in before else ADDED
+            if name not in after:
+                effect = DELETED
             change = whole._replace(kind=SETTING, effect=effect, name=name) if name else whole
             yield change._replace(before=was, after=now, resources=resources), (after.get(name) or before[name]).element
 

@@ -1,4 +1,4 @@
-"""The elements of a CIB that a source contains, for evaluations that need all of it."""
+"""The interface of a parsed CIB, for code that needs the whole XML tree."""
 
 from __future__ import annotations
 

@@ -14,13 +14,13 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import base_name
 
-LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # how crm_resource begins the ids of its constraints
-BY_DRBD = "drbd-fence-by-handler"  # how crm-fence-peer.sh of drbd-utils begins them
+LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
+BY_DRBD = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL = ("Optional", "Serialize", "0")
 _STOPS_OR_UNORDERED = when_used(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
 _ROLE = when_used(r"(?i)(?:Master|Promoted|Slave)\b")
-_OF_PROMOTED = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
+_PROMOTED_ROLE = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
 _PROMOTES = when_used(r":promote\b|\bpromote (?:resource )?\S+ then")
 
 
@@ -49,7 +49,7 @@ def constraints_on(incident: Incident, name: str, kind: str | None = None) -> li
 
 def is_of_promotion(constraint: Constraint) -> bool:
     """Say whether a location constraint concerns only the promoted role."""
-    return _OF_PROMOTED.search(constraint.text) is not None
+    return _PROMOTED_ROLE.search(constraint.text) is not None
 
 
 def holder_names(incident: Incident, name: str) -> set[str]:
@@ -71,10 +71,10 @@ def ties(incident: Incident) -> list[Tie]:
     groups = [resource for resource in configured.resources if resource.kind == "group"] if configured else []
     neighbours = [pair for group in groups for pair in pairwise(group.children)]
     found = [Tie(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
-    return found + [tie for constraint in constraints(incident) for tie in _ties_of(constraint)]
+    return found + [edge for constraint in constraints(incident) for edge in _edges_of(constraint)]
 
 
-def _ties_of(constraint: Constraint) -> Iterator[Tie]:
+def _edges_of(constraint: Constraint) -> Iterator[Tie]:
     names, score, text = constraint.resources, constraint.score or "", constraint.text
     is_set = bool(names[2:])
     for first, second in pairwise(names):
@@ -89,15 +89,15 @@ def _ties_of(constraint: Constraint) -> Iterator[Tie]:
 
 
 def tied_to(incident: Incident, kind: str, name: str) -> Iterator[str]:
-    """Yield the resources that ties of a kind lead to, the nearest first.  In doubt there is a tie."""
-    edges, seen = _edges(incident, kind), set()
-    waiting = members_in(incident, base_name(name))
-    for current in waiting:
-        for needed in (other for holder in holder_names(incident, current) for other in edges.get(holder, ())):
+    """Yield the resources reachable from `name` over edges of `kind`, the nearest first.  Optional edges count, too."""
+    edges, seen = _adjacency(incident, kind), set()
+    pending = members_in(incident, base_name(name))
+    for current in pending:
+        for needed in (other for alias in holder_names(incident, current) for other in edges.get(alias, ())):
             if needed not in seen:
                 new = [member for member in members_in(incident, needed) if member not in seen]
                 seen.update(new)
-                waiting += new
+                pending += new
                 yield from new
 
 
@@ -107,11 +107,11 @@ def is_tied(incident: Incident, kind: str, name: str, needed: str) -> bool:
 
 
 @per_incident
-def _edges(incident: Incident, kind: str) -> dict[str, list[str]]:
+def _adjacency(incident: Incident, kind: str) -> dict[str, list[str]]:
     edges: dict[str, list[str]] = defaultdict(list)
-    for tie in ties(incident):
-        if tie.kind == kind:
-            edges[tie.dependent].append(tie.needed)
+    for edge in ties(incident):
+        if edge.kind == kind:
+            edges[edge.dependent].append(edge.needed)
             if kind != "order":
-                edges[tie.needed].append(tie.dependent)
+                edges[edge.needed].append(edge.dependent)
     return dict(edges)

@@ -1,4 +1,4 @@
-"""The IP addresses among the resources: which they are, which share an address, and where their network is.
+"""Finds the IP address resources, their networks, and addresses that are configured twice.
 
 Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 """
@@ -43,7 +43,7 @@ def is_link_down(failure: Failure) -> bool:
 
 
 def is_gone(failure: Failure) -> bool:
-    """Say whether a recurring monitor found a resource stopped that should run."""
+    """Say whether a recurring monitor found the resource unexpectedly stopped."""
     return (
         failure.operation == "monitor"
         and not failure.is_probe
@@ -54,7 +54,7 @@ def is_gone(failure: Failure) -> bool:
 
 @per_incident
 def addresses(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
-    """Return the resources that are IP addresses, with the address, by the latest configuration."""
+    """Return each IP address resource of the latest configuration, with its address."""
     for configuration in configurations(incident):
         found = [(resource, resource.parameters["ip"]) for resource in configuration.resources
                  if agent_type(resource.agent) in ADDRESS_AGENTS and ip_of(resource.parameters.get("ip"))]  # fmt: skip
@@ -71,9 +71,9 @@ def sharing(incident: Incident) -> dict[str, list[ConfiguredResource]]:
     found: dict[str, list[ConfiguredResource]] = {}
     for configuration in configurations(incident):
         single = (resource for resource in configuration.resources if _is_single_address(incident, resource))
-        for shared, several in grouped(single, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
-            if len(several) > 1 and all(_still(incident, resource) for resource in several):
-                found.setdefault(shared, several)
+        for shared, resources in grouped(single, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
+            if len(resources) > 1 and all(_address_is_current(incident, resource) for resource in resources):
+                found.setdefault(shared, resources)
     return found
 
 
@@ -87,7 +87,7 @@ def _is_single_address(incident: Incident, resource: ConfiguredResource) -> bool
     )
 
 
-def _still(incident: Incident, resource: ConfiguredResource) -> bool:
+def _address_is_current(incident: Incident, resource: ConfiguredResource) -> bool:
     """Say whether no later file gives the resource another address."""
     latest = (parameters_of(incident, resource.id) or {}).get("ip")
     return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
@@ -95,33 +95,33 @@ def _still(incident: Incident, resource: ConfiguredResource) -> bool:
 
 def other_stopped(incident: Incident, failure: Failure) -> Event | None:
     """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
-    at = failure.time_us
-    if at is None:
+    failed_us = failure.time_us
+    if failed_us is None:
         return None
-    since = at - 2 * (failure.first.interval_ms or 0) * 1000 - DEFAULT_TIMEOUT
+    since_us = failed_us - 2 * (failure.first.interval_ms or 0) * 1000 - DEFAULT_TIMEOUT
     stops = [
         event
-        for event in between(events_of(incident, "operation-result"), since, at - 1)
+        for event in between(events_of(incident, "operation-result"), since_us, failed_us - 1)
         if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
         and event.resource is not None and base_name(event.resource) != failure.resource
-        and _is_of_address(incident, event.resource)
+        and _is_address_resource(incident, event.resource)
     ]  # fmt: skip
     return stops[-1] if stops else None
 
 
-def _is_of_address(incident: Incident, resource: str) -> bool:
+def _is_address_resource(incident: Incident, resource: str) -> bool:
     agent = agent_type(agent_of(incident, resource))
     return agent in ADDRESS_AGENTS if agent else _NAMED_SO.search(resource) is not None
 
 
 def segment_of(incident: Incident, address: str | None, parameters: Mapping[str, str] | None) -> str | None:
-    """Return the network of an address, by its netmask or by the network of a node."""
+    """Return the subnet of an address, from its netmask or else from a node's interfaces."""
     if address is None:
         return None
     network = network_of(address, (parameters or {}).get("cidr_netmask"))
     if network is not None and network.prefixlen < network.max_prefixlen:
         return str(network)
-    segments = (segment for known in last_networks(incident) for _, segment, _ in known.segments())
+    segments = (segment for node_network in last_networks(incident) for _, segment, _ in node_network.segments())
     return next((str(network_of(*each.split("/", 1))) for each in segments if covers(each, ip_of(address))), None)
 
 

@@ -1,4 +1,4 @@
-"""Finds how resources, nodes and the cluster are configured, by the latest files."""
+"""Looks up the latest configuration of resources, nodes and the cluster."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -26,8 +26,8 @@ from ha_report.incident.model.core import (
 )
 from ha_report.times import SECOND
 
-# Agents that are known by their name in a log; other programs that write such lines may be daemons.
-_KNOWN_WRITERS = (
+# Log tags that are known to be agents; any other tag on such a line may be a daemon's.
+_AGENT_LOG_TAGS = (
     "IPaddr2",
     "IPaddr",
     "IPv6addr",
@@ -43,7 +43,7 @@ _KNOWN_WRITERS = (
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
 TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
-_OF_CLONES = ("promote", "demote", "notify")
+_CLONE_OPERATIONS = ("promote", "demote", "notify")
 
 
 def configurations(incident: Incident) -> Iterator[Configuration]:
@@ -53,15 +53,17 @@ def configurations(incident: Incident) -> Iterator[Configuration]:
 
 @per_incident
 def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configuration]]:
-    """Return the same with their times.  Those of nodes on which no cluster runs come last, as these miss all changes."""
+    """Return the configurations with their times, the latest first.  Stopped nodes miss changes, so they come last."""
     stopped = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
     files = sorted(incident.facts, key=lambda file: file.node not in stopped)
     found = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
     # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
-    unfit = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
-    unfit |= {file.path for file in incident.inputs if file.skipped or file.node in stopped}
+    unreliable = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
+    unreliable |= {file.path for file in incident.inputs if file.skipped or file.node in stopped}
     cibs = (
-        place for place, (file, facts) in enumerate(found) if facts.source_format == "cib" and file.file not in unfit
+        index
+        for index, (file, facts) in enumerate(found)
+        if facts.source_format == "cib" and file.file not in unreliable
     )
     if found and found[0][1].source_format != "cib":
         found.insert(0, found.pop(next(cibs, 0)))
@@ -85,13 +87,13 @@ def configured_resources(incident: Incident) -> Iterator[ConfiguredResource]:
 def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
     """Return how the resource `name`, with or without an instance number, is configured.
 
-    Files that were collected together complete each other.
+    Files that were collected at the same time are merged.
     """
-    versions = _configured(incident).get(base_name(name))
+    versions = _versions_by_resource(incident).get(base_name(name))
     if not versions:
         return None
     latest = versions[0][0]
-    together = [resource for time_us, resource in versions if time_us == latest or _near(time_us, latest)]
+    together = [resource for time_us, resource in versions if time_us == latest or _within_a_second(time_us, latest)]
     best = together[0]
     for other in together[1:]:
         best = replace(
@@ -106,24 +108,26 @@ def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
 
 
 @per_incident
-def _configured(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
+def _versions_by_resource(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
     """Return the configurations of each resource with the time at which they were collected, the latest first."""
-    dated = ((time_us, resource) for time_us, each in _dated_configurations(incident) for resource in each.resources)
+    dated = (
+        (time_us, resource) for time_us, config in _dated_configurations(incident) for resource in config.resources
+    )
     return grouped(dated, lambda version: version[1].id)
 
 
-def _near(first_us: int | None, second_us: int | None) -> bool:
+def _within_a_second(first_us: int | None, second_us: int | None) -> bool:
     return first_us is not None and second_us is not None and abs(first_us - second_us) <= SECOND
 
 
 @per_incident
 def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
     """Return the groups and clones that hold the resource `name`, the nearest first."""
-    for holders, names in _parents_by_child(incident):
+    for parents, names in _parents_by_child(incident):
         found: list[ConfiguredResource] = []
         inner = base_name(name)
         # A damaged file may have a group that contains itself.
-        while (outer := holders.get(inner)) is not None and outer not in found:
+        while (outer := parents.get(inner)) is not None and outer not in found:
             found.append(outer)
             inner = outer.id
         if found or inner in names:
@@ -137,8 +141,8 @@ def _parents_by_child(incident: Incident) -> list[tuple[dict[str, ConfiguredReso
     found = []
     for configuration in configurations(incident):
         # The first group that names a resource is its parent: in a dict the last entry stays.
-        holders = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
-        found.append((holders, frozenset(resource.id for resource in configuration.resources)))
+        parents = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
+        found.append((parents, frozenset(resource.id for resource in configuration.resources)))
     return found
 
 
@@ -153,19 +157,19 @@ def clone_of(incident: Incident, name: str) -> str:
 
 
 def members_in(incident: Incident, name: str) -> list[str]:
-    """Return a resource and all that it holds, in order."""
+    """Return a resource and all its descendants, in order."""
     found: dict[str, None] = {}
-    waiting = [name]
-    while waiting:
-        resource = resource_of(incident, current := waiting.pop())
+    pending = [name]
+    while pending:
+        resource = resource_of(incident, current := pending.pop())
         if current not in found:  # a damaged file may have a group that contains itself
             found[current] = None
-            waiting += reversed(resource.children) if resource else ()
+            pending += reversed(resource.children) if resource else ()
     return list(found)
 
 
 def primitives_in(incident: Incident, name: str) -> list[str]:
-    """Return the primitives that a group, clone or bundle holds; of any other name, this name."""
+    """Return the primitives in a group, clone or bundle; for any other resource, its own name."""
     return [
         inner for inner in members_in(incident, name) if not ((held := resource_of(incident, inner)) and held.children)
     ]
@@ -215,7 +219,7 @@ def _states(incident: Incident) -> dict[str, list[ResourceState]]:
 
 
 def properties_of(incident: Incident) -> dict[str, str]:
-    """Return the cluster's properties by the latest files."""
+    """Return the cluster properties of the latest configuration."""
     properties: dict[str, str] = {}
     for configuration in _current_configurations(incident):
         properties = {**configuration.properties, **properties}
@@ -255,17 +259,17 @@ def agent_of(incident: Incident, name: str, reported: str | None = None) -> str 
     if resource is not None and resource.agent:
         return resource.agent
     shown = next((instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None)
-    return shown or _writers(incident).get(base_name(name))
+    return shown or _agents_in_logs(incident).get(base_name(name))
 
 
 @per_incident
-def _writers(incident: Incident) -> dict[str, str]:
+def _agents_in_logs(incident: Incident) -> dict[str, str]:
     """Return the agents that log lines name with a resource, without their class: "IPaddr2(r_ip)[158]: ERROR: ..."."""
     lines = events_of(incident, "agent-error", "agent-warning")
     return {
         base_name(event.resource): event.program
         for event in lines
-        if event.resource and event.program in _KNOWN_WRITERS
+        if event.resource and event.program in _AGENT_LOG_TAGS
     }
 
 
@@ -327,22 +331,27 @@ def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
 
 @per_incident
 def multi_node_resources(incident: Incident) -> frozenset[str]:
-    """Return what a clone or bundle holds: by the configuration, else by instance numbers, roles and operations."""
+    """Return the members of clones and bundles, from the configuration, instance numbers, roles and operations."""
     kinds = {resource.id: resource.kind for resource in configured_resources(incident)}
-    holders = [name for name, kind in kinds.items() if kind in CLONES]
+    clones = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.
-    many = {name for holder in holders for name in members_in(incident, holder)}
-    many |= {name for snapshot in incident.snapshots if snapshot.format != "cib" for name in _shown(snapshot, kinds)}
-    many |= {
+    cloned = {name for clone in clones for name in members_in(incident, clone)}
+    cloned |= {
+        name
+        for snapshot in incident.snapshots
+        if snapshot.format != "cib"
+        for name in _clones_in_status(snapshot, kinds)
+    }
+    cloned |= {
         base_name(event.resource)
         for event in events_of(incident, "operation-result", "action-requested", "action-planned")
-        if event.resource and (event.operation in _OF_CLONES or base_name(event.resource) != event.resource)
+        if event.resource and (event.operation in _CLONE_OPERATIONS or base_name(event.resource) != event.resource)
     }
-    return frozenset(many)
+    return frozenset(cloned)
 
 
-def _shown(snapshot: Snapshot, configured: dict[str, str]) -> Iterator[str]:
-    """Yield the clones in a status; what it lists on several nodes is one, unless the configuration shows otherwise."""
+def _clones_in_status(snapshot: Snapshot, configured: dict[str, str]) -> Iterator[str]:
+    """Yield the cloned resources in a status.  One with no known configuration counts if it is listed twice."""
     seen: set[str] = set()
     for instance in snapshot.resources:
         name = base_name(instance.id)

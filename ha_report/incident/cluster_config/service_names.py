@@ -53,7 +53,7 @@ def programs_of(agent: str | None) -> list[str]:
 
 
 def service_names(incident: Incident, resource: str, agent: str | None) -> frozenset[str]:
-    """Return the names under which a service may log: by its agent, its resource, and the programs in its parameters or unit."""
+    """Return the log tags that a service may use, from its agent, resource name, parameters and unit."""
     values = dict(parameters_of(incident, resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
     programs += programs_of_unit(incident, agent)
@@ -64,6 +64,6 @@ def service_names(incident: Incident, resource: str, agent: str | None) -> froze
 
 @lru_cache(maxsize=1024)
 def is_one_of(program: str, names: frozenset[str]) -> bool:
-    """Say whether a program has one of `names`, also as a daemon (food) or with a suffix (foo-server, foo/smtpd)."""
+    """Say whether `program` is one of `names`, allowing a "d" or another suffix: ntpd, redis-server, postfix/smtpd."""
     stem = re.split(r"[-_/@.\d]", program)[0]
     return not names.isdisjoint((program, stem, stem.removesuffix("d")))

@@ -1,4 +1,4 @@
-"""Tells which real name was meant by one that is one letter off."""
+"""Suggests existing names for a name with a typo."""
 
 from collections.abc import Collection
 from itertools import takewhile

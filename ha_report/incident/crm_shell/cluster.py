@@ -108,7 +108,7 @@ def _in_sequence(levels: dict[str, list[tuple[int, str]]], target: str) -> list[
     ordered = sorted(levels[target])
     if sorted(levels[target], key=_devices) != sorted(ordered, key=_devices):  # the same ones twice, the later first
         raise NotInWords(target)
-    before = _before(levels, target) if target.startswith("attr:") else 0
+    before = _earlier_level_count(levels, target) if target.startswith("attr:") else 0
     if [index - before for index, _ in ordered] != list(range(1, len(ordered) + 1)):
         raise NotInWords(target)
     return [devices for _, devices in ordered]
@@ -118,7 +118,7 @@ def _devices(level: tuple[int, str]) -> str:
     return level[1]
 
 
-def _before(levels: dict[str, list[tuple[int, str]]], target: str) -> int:
+def _earlier_level_count(levels: dict[str, list[tuple[int, str]]], target: str) -> int:
     """Return the number of earlier levels for the same node attribute: crmsh counts them together."""
     earlier = takewhile(lambda other: other != target, levels)
     attribute = target.partition("=")[0]
@@ -176,7 +176,7 @@ def alert(element: Element, known: Known) -> list[str]:
     path = element.get("path")
     if not path:
         raise NotInWords(element.tag)
-    _numbered(element)
+    _require_default_recipient_ids(element)
     head = [f"alert {word(element.get('id'))} {value(path)}", *described(element)]
     braces = _braces(element)
     return [*head, *(_part(child, braces, known) for child in element)]
@@ -193,7 +193,7 @@ def _braces(element: Element) -> tuple[str, ...]:
     return ()
 
 
-def _numbered(element: Element) -> None:
+def _require_default_recipient_ids(element: Element) -> None:
     """Raise NotInWords if recipients do not have the ids that crmsh gives them."""
     ids = [child.get("id") for child in element.iterfind("recipient")]
     if ids != [f"{element.get('id')}-recipient-{number}" for number in range(1, len(ids) + 1)]:

@@ -21,7 +21,7 @@ def location(element: Element, known: Known) -> list[str]:
     only(element, "id", "rsc", "rsc-pattern", "node", "score", "role", "resource-discovery")
     sets = [child for child in element if child.tag == "resource_set"]
     rules = [child for child in element if child.tag != "resource_set"]
-    head = ["location", word(element.get("id")), _placed(element, sets)]
+    head = ["location", word(element.get("id")), _location_subject(element, sets)]
     head += [pair(name, element.attrib[name]) for name in ("role", "resource-discovery") if name in element.attrib]
     if rules:
         only(element, "id", "rsc", "rsc-pattern", "role", "resource-discovery")
@@ -35,7 +35,7 @@ def _rule(element: Element, known: Known) -> str:
     return rule(element, known.referenced)
 
 
-def _placed(element: Element, sets: list[Element]) -> str:
+def _location_subject(element: Element, sets: list[Element]) -> str:
     """Return the subject of a location constraint: a resource, a pattern, or a set of resources."""
     resource, pattern = element.get("rsc"), element.get("rsc-pattern")
     if (resource is not None) + (pattern is not None) + bool(sets) != 1:
@@ -52,8 +52,8 @@ def colocation(element: Element, _known: Known) -> list[str]:
     attribute = pairs(element, "id", *WEIGHTS, "rsc", "rsc-role", "with-rsc", "with-rsc-role")
     if len(element):
         only(element, "id", *WEIGHTS, "node-attribute")
-        return [" ".join([*head, *_paired(element, "role"), *attribute])]
-    both = [_with(element, "rsc", "rsc-role"), _with(element, "with-rsc", "with-rsc-role")]
+        return [" ".join([*head, *_marked_sets(element, "role"), *attribute])]
+    both = [_qualified_resource(element, "rsc", "rsc-role"), _qualified_resource(element, "with-rsc", "with-rsc-role")]
     return [" ".join([*head, *both, *attribute])]
 
 
@@ -67,8 +67,8 @@ def order(element: Element, _known: Known) -> list[str]:
     symmetry = pairs(element, "id", "kind", "first", "then", "first-action", "then-action")
     if len(element):
         only(element, "id", "kind", "symmetrical")
-        return [" ".join([*head, *_paired(element, "action"), *symmetry])]
-    both = [_with(element, "first", "first-action"), _with(element, "then", "then-action")]
+        return [" ".join([*head, *_marked_sets(element, "action"), *symmetry])]
+    both = [_qualified_resource(element, "first", "first-action"), _qualified_resource(element, "then", "then-action")]
     return [" ".join([*head, *both, *symmetry])]
 
 
@@ -78,13 +78,13 @@ def ticket(element: Element, _known: Known) -> list[str]:
     head = ["rsc_ticket", word(element.get("id")), f"{before_colon(element.get('ticket'))}:"]
     policy = pairs(element, "id", "ticket", "rsc", "rsc-role")
     if not len(element):
-        return [" ".join([*head, _with(element, "rsc", "rsc-role"), *policy])]
+        return [" ".join([*head, _qualified_resource(element, "rsc", "rsc-role"), *policy])]
     only(element, "id", "ticket", "loss-policy")
     mark = [NOT_A_PAIR] if _count(element) == 1 else []
     return [" ".join([*head, *mark, *_sets(list(element), "role"), *policy])]
 
 
-def _with(element: Element, name: str, detail: str) -> str:
+def _qualified_resource(element: Element, name: str, detail: str) -> str:
     """Return a resource, with its role or action: `c_db:Promoted`."""
     more = element.get(detail)
     return word(element.get(name)) + (f":{word(more)}" if more is not None else "")
@@ -94,16 +94,16 @@ def _count(element: Element) -> int:
     return sum(len(child) for child in element)
 
 
-def _paired(element: Element, detail: str) -> list[str]:
+def _marked_sets(element: Element, detail: str) -> list[str]:
     """Return sets, marked if crmsh would read them as two resources without a set."""
-    last_is_open = not _closed(element[-1])
+    last_is_open = not _brackets(element[-1])
     if last_is_open and _count(element) == 1:
         raise NotInWords(element.tag)
     mark = [NOT_A_PAIR] if last_is_open and _count(element) == len(("first", "then")) else []
     return [*mark, *_sets(list(element), detail)]
 
 
-def _closed(element: Element) -> tuple[str, str] | None:
+def _brackets(element: Element) -> tuple[str, str] | None:
     """Return the brackets around a set, None if it has none."""
     if element.get("require-all") == "false":
         return "[", "]"
@@ -113,7 +113,7 @@ def _closed(element: Element) -> tuple[str, str] | None:
 def _sets(sets: list[Element], detail: str) -> Iterator[str]:
     """Yield the sets; crmsh would read two equal neighbours without brackets as one set."""
     for before, after in pairwise(sets):
-        if _closed(before) is _closed(after) is None and before.get(detail) == after.get(detail):
+        if _brackets(before) is _brackets(after) is None and before.get(detail) == after.get(detail):
             raise NotInWords(after.tag)
     return (_set(resource_set, detail) for resource_set in sets)
 
@@ -123,11 +123,11 @@ def _set(element: Element, detail: str) -> str:
     if element.tag != "resource_set" or not len(element) or not _is_expressible(element):
         raise NotInWords(element.tag)
     names = [_name(child, element.get(detail)) for child in element]
-    signs = _closed(element)
-    if signs is None:
+    brackets = _brackets(element)
+    if brackets is None:
         return " ".join(names)
-    in_sequence = ["sequential=true"] if signs[0] == "[" and element.get("sequential") != "false" else []
-    return " ".join([signs[0], *names, *in_sequence, signs[1]])
+    in_sequence = ["sequential=true"] if brackets[0] == "[" and element.get("sequential") != "false" else []
+    return " ".join([brackets[0], *names, *in_sequence, brackets[1]])
 
 
 def _is_expressible(element: Element) -> bool:

@@ -28,7 +28,7 @@ from ha_report.incident.crm_shell.words import (
 SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
 SETS_OF_OPERATION = {"instance_attributes": "op_params", "meta_attributes": "op_meta"}
 SETS_OF_NODE = {"instance_attributes": "attributes", "utilization": "utilization"}
-HIDDEN_NAMES = "passw"  # crmsh hides values whose names begin so, except in XML
+HIDDEN_NAMES = "passw"  # crmsh hides values whose names have this prefix, except in XML
 HIDDEN = "******"
 # Keywords: as the name of a parameter without a value, crmsh would misread them.
 SECTIONS = ("rule", "operations", "op", *SETS.values(), *SETS_OF_OPERATION.values())
@@ -37,7 +37,7 @@ MAPPINGS = {"network": "port-mapping", "storage": "storage-mapping"}
 
 
 class Known(NamedTuple):
-    """What a statement needs to know of the rest of the configuration."""
+    """The ids, references and nodes of the whole configuration, which single statements depend on."""
 
     ids: frozenset[str]
     referenced: frozenset[str]  # by an id-ref
@@ -48,7 +48,7 @@ def primitive(element: Element, known: Known) -> list[str]:
     """Return a primitive or a template of primitives."""
     only(element, "id", "class", "provider", "type", "template", "description")
     keyword = "primitive" if element.tag == "primitive" else "rsc_template"
-    _readable(element)
+    _require_expressible_order(element)
     lines = [f"{keyword} {word(element.get('id'))} {_agent(element)}", *described(element)]
     for child in element:
         lines += _operations(child, known) if child.tag == "operations" else [settings(child, SETS, known)]
@@ -91,7 +91,7 @@ def _options(element: Element, known: Known) -> Iterator[str]:
         yield f"{word(weight)}:"
 
 
-def _readable(element: Element) -> None:
+def _require_expressible_order(element: Element) -> None:
     """Raise NotInWords if a set follows a reference to one of its kind: crmsh would read them in reverse order."""
     referring = set()
     for child in element:
@@ -151,7 +151,7 @@ def _operation(element: Element, known: Known) -> Iterator[str]:
     """Yield an operation's lines; like crmsh, with its description twice."""
     if element.tag != "op":
         raise NotInWords(element.tag)
-    _readable(element)
+    _require_expressible_order(element)
     yield " ".join(["op", word(element.get("name")), *pairs(element, "id", "name")])
     yield from described(element)
     for child in element:
@@ -162,12 +162,12 @@ def group(element: Element, known: Known) -> list[str]:
     """Return a group, a clone, or a "master" of Pacemaker 1, with the names of its members."""
     only(element, "id", "description")
     keyword = {"master": "ms"}.get(element.tag, element.tag)
-    held = [word(child.get("id")) for child in element if child.tag in RESOURCES]
-    if not held:
+    members = [word(child.get("id")) for child in element if child.tag in RESOURCES]
+    if not members:
         raise NotInWords(element.tag)
-    _readable(element)
+    _require_expressible_order(element)
     sets = [settings(child, SETS, known) for child in element if child.tag not in RESOURCES]
-    return [" ".join([keyword, word(element.get("id")), *held]), *described(element), *sets]
+    return [" ".join([keyword, word(element.get("id")), *members]), *described(element), *sets]
 
 
 def bundle(element: Element, known: Known) -> list[str]:
@@ -176,7 +176,7 @@ def bundle(element: Element, known: Known) -> list[str]:
     parts = children(element)
     if not parts or parts[0].tag not in CONTAINERS:
         raise NotInWords(element.tag)
-    _readable(element)
+    _require_expressible_order(element)
     return [f"bundle {word(element.get('id'))}", *described(element), *(_part(part, known) for part in parts)]
 
 
@@ -201,7 +201,7 @@ def _mappings(element: Element) -> Iterator[str]:
 def node(element: Element, known: Known) -> list[str]:
     """Return a node: `node 1: node01`, or `node node01` where the id is its name."""
     only(element, "id", "uname", "type", "description")
-    _readable(element)
+    _require_expressible_order(element)
     name, kind = before_colon(element.get("uname")), element.get("type")
     shown = name if element.get("id") == name else f"{_node_id(element)}: {name}"
     head = f"node {shown}" + (f":{word(kind)}" if kind not in (None, "normal") else "")

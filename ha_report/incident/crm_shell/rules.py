@@ -103,7 +103,7 @@ def _date(element: Element) -> str:
 
 
 def _range(element: Element) -> list[str]:
-    """Return the begin, with the end or the duration."""
+    """Return the start of a date range, with its end or duration."""
     bounds = pairs(element, "id", "operation")
     if "start" not in element.attrib or ("end" in element.attrib) is bool(len(element)):
         raise NotInWords("in_range")

@@ -39,7 +39,7 @@ ORDER = (
     ("acl_target", "acl_group", "acl_user"),
     ("alert",),
 )
-PLACES = {kind: place for place, kinds in enumerate(ORDER) for kind in kinds}
+_RANKS = {kind: rank for rank, kinds in enumerate(ORDER) for kind in kinds}
 RENDERERS = resources.RENDERERS | constraints.RENDERERS | cluster.RENDERERS
 
 
@@ -48,13 +48,13 @@ def crm_syntax(cib: Element) -> str:
     configuration = cib if cib.tag == "configuration" else cib.find("configuration")
     if configuration is None:
         return ""
-    known = _known(configuration)
-    objects = sorted(_objects(configuration), key=_place)
+    known = _references(configuration)
+    objects = sorted(_objects(configuration), key=_sort_key)
     return "".join(f"{_statement(kind, element, known)}\n" for kind, element in objects)
 
 
 def in_one_line(element: Element) -> str | None:
-    """Return the statement of one resource, constraint or the like; None if the syntax has no words for it."""
+    """Return the statement of one resource, constraint or the like; None if the syntax cannot express it."""
     renderer = RENDERERS.get(element.tag)
     try:
         return None if renderer is None else " ".join(renderer(element, Known(frozenset(), frozenset(), ())))
@@ -62,7 +62,7 @@ def in_one_line(element: Element) -> str | None:
         return None
 
 
-def _known(configuration: Element) -> Known:
+def _references(configuration: Element) -> Known:
     """Return ids, references and nodes; crmsh ignores references from a rule inside a rule."""
     ids, referenced = set(), set()
     for parent in configuration.iter():
@@ -74,9 +74,9 @@ def _known(configuration: Element) -> Known:
     return Known(frozenset(ids), frozenset(referenced), unames)
 
 
-def _place(found: tuple[str, Element]) -> tuple[int, str]:
+def _sort_key(found: tuple[str, Element]) -> tuple[int, str]:
     kind, element = found
-    return PLACES.get(kind, len(ORDER)), element.get("id", kind if kind == "fencing-topology" else "")
+    return _RANKS.get(kind, len(ORDER)), element.get("id", kind if kind == "fencing-topology" else "")
 
 
 def _objects(configuration: Element) -> Iterator[tuple[str, Element]]:
@@ -92,12 +92,12 @@ def _objects(configuration: Element) -> Iterator[tuple[str, Element]]:
 
 def _resources(section: Element) -> Iterator[tuple[str, Element]]:
     """Yield the resources and their members, which the statement of a group or clone only names."""
-    waiting = list(section)
-    while waiting:
-        element = waiting.pop()
+    pending = list(section)
+    while pending:
+        element = pending.pop()
         yield element.tag, element
         if element.tag in HOLDERS:
-            waiting.extend(child for child in element if child.tag in RESOURCES)
+            pending.extend(child for child in element if child.tag in RESOURCES)
 
 
 def _statement(kind: str, element: Element, known: Known) -> str:

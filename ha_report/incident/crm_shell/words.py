@@ -1,4 +1,4 @@
-r"""Words of the crm shell's syntax, and the XML that crmsh writes where the syntax has no words.
+r"""Quotes and validates the tokens of the crm shell's syntax, and writes XML for what the syntax cannot express.
 
     params ip=192.168.200.50 restore_command="cp /arc/%f \"%p\""
 
@@ -88,9 +88,9 @@ def pair(name: str, text: str) -> str:
     return f"{name}={value(text)}"
 
 
-def pairs(element: Element, *but: str) -> list[str]:
-    """Return the attributes in their order, without those named in `but`."""
-    return [pair(name, text) for name, text in element.attrib.items() if name not in but]
+def pairs(element: Element, *excluded: str) -> list[str]:
+    """Return the attributes in their order, without those named in `excluded`."""
+    return [pair(name, text) for name, text in element.attrib.items() if name not in excluded]
 
 
 def score(text: str | None) -> str:
@@ -131,21 +131,21 @@ def xml(element: Element) -> str:
 
 
 def _xml_lines(element: Element) -> Iterator[str]:
-    waiting: list[tuple[int, Element | str]] = [(0, element)]  # no recursion, as a file may nest elements deeply
-    while waiting:
-        depth, part = waiting.pop()
-        margin = "  " * depth
+    pending: list[tuple[int, Element | str]] = [(0, element)]  # no recursion, as a file may nest elements deeply
+    while pending:
+        depth, part = pending.pop()
+        indent = "  " * depth
         if isinstance(part, str):
-            yield f"{margin}</{part}>"
+            yield f"{indent}</{part}>"
         elif len(part):
-            yield f"{margin}<{_start(part, depth)}>"
-            waiting.append((depth, part.tag))
-            waiting.extend((depth + 1, child) for child in reversed(children(part)))
+            yield f"{indent}<{_start_tag(part, depth)}>"
+            pending.append((depth, part.tag))
+            pending.extend((depth + 1, child) for child in reversed(children(part)))
         else:
-            yield f"{margin}<{_start(part, depth)}/>"
+            yield f"{indent}<{_start_tag(part, depth)}/>"
 
 
-def _start(element: Element, depth: int) -> str:
+def _start_tag(element: Element, depth: int) -> str:
     left_out = DEFAULTS.get(element.tag, {})
     kept = ((name, text) for name, text in element.attrib.items() if left_out.get(name) != text)
     return " ".join([element.tag, *(f'{name}="{_escaped(text, depth)}"' for name, text in kept)])

@@ -1,1 +1,1 @@
-"""The lines of the files: reading them again, their numbers, and how clear their messages are."""
+"""Re-reads lines of the input files, and analyses messages that no pattern matches."""

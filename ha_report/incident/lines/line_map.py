@@ -1,6 +1,6 @@
-"""Maps line numbers of a restored text to those of the file that the user gave.
+"""Maps line numbers of a text that was extracted from a mail or a recording to those of the original file.
 
-Parsers count the lines of the restored text.  Reports show the line numbers of the original file, which people open.
+Parsers count the lines of the extracted text.  Reports show the line numbers of the original file, which people open.
 """
 
 from array import array
@@ -13,7 +13,7 @@ T = TypeVar("T")
 
 
 class LineMap:
-    """The original line of each line of a text; only lines where the distance changes are stored."""
+    """The original number of each line of a text; stores only the lines at which the offset changes."""
 
     def __init__(self) -> None:
         self._lines = array("q", [0])
@@ -46,37 +46,37 @@ def in_original_lines(value: T, maps: LineMaps) -> T:
 
     A row that occurs several times stays one object, as pages refer to findings by their identity.
     """
-    moved: T = _Mover(maps).moved(value) if maps else value
-    return moved
+    renumbered: T = _Renumberer(maps).renumbered(value) if maps else value
+    return renumbered
 
 
-class _Mover:
-    """Moves the lines in rows, and remembers the rows while it does."""
+class _Renumberer:
+    """Replaces the line numbers in nested rows, converting each row only once."""
 
     def __init__(self, maps: LineMaps) -> None:
         self._maps = maps
-        self._rows: dict[int, Any] = {}  # by the identity of the row with the line that was read
+        self._rows: dict[int, Any] = {}  # by the id of the unconverted row
 
-    def moved(self, value: Any) -> Any:
+    def renumbered(self, value: Any) -> Any:
         if isinstance(value, tuple):
             if not hasattr(value, "_fields"):
-                return tuple(map(self.moved, value))
+                return tuple(map(self.renumbered, value))
             if id(value) not in self._rows:
-                self._rows[id(value)] = self._moved_row(value)
+                self._rows[id(value)] = self._renumbered_row(value)
             return self._rows[id(value)]
         if isinstance(value, list):
-            return [*map(self.moved, value)]
+            return [*map(self.renumbered, value)]
         if isinstance(value, dict):
-            return {self.moved(key): self.moved(item) for key, item in value.items()}
+            return {self.renumbered(key): self.renumbered(item) for key, item in value.items()}
         if is_dataclass(value) and not isinstance(value, type):
             names = [field.name for field in fields(value) if field.init]
-            return replace(value, **{name: self.moved(getattr(value, name)) for name in names})
+            return replace(value, **{name: self.renumbered(getattr(value, name)) for name in names})
         return value
 
-    def _moved_row(self, value: Any) -> Any:
+    def _renumbered_row(self, value: Any) -> Any:
         if isinstance(getattr(value, "file", None), tuple):  # a table, with a column in each field
             return value._replace(line=tuple(map(self._original, value.file, value.line)))
-        row = type(value)(*map(self.moved, value))
+        row = type(value)(*map(self.renumbered, value))
         if isinstance(getattr(row, "line", None), int) and getattr(row, "file", None) in self._maps:
             return row._replace(line=self._original(row.file, row.line))
         return row

@@ -23,7 +23,7 @@ class Clarity(IntEnum):
     REASON = 12  # "no such file"
 
 
-# These are held against lower case: to ignore the case is several times as slow.
+# Matched against lower-case text, as re.IGNORECASE is several times slower.
 _STEPS = {
     Clarity.REASON: when_used(
         r"no such (?!process)|\bnot found|(?:can(?:no|')t|could ?n[o']t|unable to) find|(?:does|do|did) ?n[o']t (?:exist|match|contain)"
@@ -49,7 +49,7 @@ _RESTATING = when_used(
     r"|_(?:start|stop|monitor|promote|demote|notify)_\d+|will be fenced|fail-?count|failure-timeout|giving up|action lost|timeout=\d"
 )
 _NAMED_ERROR = when_used(r"[a-z]Error: ")  # a reason, too: "ValueError: "
-_LEVELS = {  # what a low level takes from a message
+_LEVELS = {  # the penalty for a low log level
     9: when_used(r"(?i)\b(?:info|debug|trace)\b\s*[:\]]|\b(?:skipping|ignoring) missing\b"),
     5: when_used(r"\[(?:Warning|Note)\]"),  # of MySQL, which logs them at each start
     3: when_used(r"(?i)\bnotice\b\s*[:\]]|successful"),
@@ -60,7 +60,7 @@ _CLUSTER = when_used(
 )
 # The level of a program whose output another one logs: "info: RA output: (p_x:monitor:stderr) ERROR ...".
 _INNER_LEVEL = when_used(r"\b(?:ERROR|CRIT(?:ICAL)?|FATAL)\b")
-# Something with a name: a path, a file, or what stands in quotes or brackets.
+# A path, a file name, or text in quotes or brackets.
 _NAMED = when_used(r"(?<!\w)/[\w.-]+/|\b[\w-]+\.(?:conf|cfg|xml|sh)\b|'[^']+'|\"[^\"]+\"|\[[^\]]*[a-z][^\]]*\]")
 
 
@@ -79,7 +79,7 @@ _FRAME = when_used(
 
 
 def without_traceback(text: str) -> str:
-    """Return of a Python traceback in one line the exception, which stands last; any other text as it is."""
+    """Return the final exception of a Python traceback that was logged as one line; any other text unchanged."""
     found = [*_EXCEPTION.finditer(text)] if _TRACEBACK in text else []
     return text[found[-1].start() :] if found else text
 
@@ -91,7 +91,7 @@ def crashed_script(text: str) -> str | None:
 
 
 def without_chatter(text: str) -> str:
-    """Return what an agent printed without the complaints of its tools that mean nothing."""
+    """Return an agent's output without the harmless errors of the tools that it calls."""
     return _CHATTER.sub("", text).removesuffix("; ")
 
 

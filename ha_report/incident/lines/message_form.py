@@ -1,4 +1,4 @@
-"""What the form of a message shows, whichever program wrote it: its level, its clause, and whether it is specific."""
+"""Analyses the message of any program: its log level, its text without prefixes, and whether it is specific."""
 
 from enum import IntEnum
 from functools import lru_cache
@@ -16,7 +16,7 @@ _TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : 
 _NEXT_LINE = when_used(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
 _WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
 _LEVEL = when_used(
-    r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # how they all begin; to ask that first is three times as fast
+    r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # a look-ahead for the first character makes the search three times as fast
     r"(?P<fatal>\b(?:FATAL|PANIC|EMERG|ALERT|CRIT(?:ICAL)?|SEVERE)\b|[\[:=<](?:emerg|alert|crit|fatal)\b|\b(?:[Ff]atal(?: error)?|panic):)"
     r"|(?P<error>\bERR(?:OR)?\b|[\[:=<](?:err|error|Error)\b|\b[Ee]rror:)"
     r"|(?P<low>\b(?:WARN(?:ING)?|NOTICE|INFO|DEBUG|HINT|DETAIL|STATEMENT|CONTEXT)\b|[\[:=<](?i:warn(?:ing)?|note|notice|info|debug)\b"
@@ -39,16 +39,18 @@ _ONLY_FAILED = when_used(
     r"(?i)^command failed\b|Failed with result|Failed to start [^:]*$|(?:process|Process) exited|repeated too quickly|See [\"']?(?:systemctl|journalctl)"
     r"|(?:is ?n[o']t|not) running|entered failed state|^(?:\S+ ){0,3}(?:failed|aborting|exiting)\W*$"
 )
-# Without a level, a line must complain: "expired" and "certificate" are also in the reports of a healthy service.
+# Words that mark a line without a level as an error.  Healthy services log "expired" and "certificate", too.
 _COMPLAINT = when_used(
     r"\b(?:not|(?<!in )no|cannot|unable|bad|wrong|too|invalid|illegal|unknown|missing|denied|refused|in use(?!:)|busy|out of|read-only|must|has expired|is full)\b|n't\b"
     r"|\b(?:fail|corrupt|damaged|mismatch|malformed|incompatible|exceeded|killed|segfault|un(?:reachable|supported|recogni|expected)|timed out)"
     r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
 )
-_WELL = when_used(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
+_SUCCESS = when_used(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
 _ENDING = when_used(r"(?i)shut|stop|exit")
 # What a service tells its clients while it starts or stops.
-_IN_PASSING = when_used(r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command")
+_STARTING_OR_STOPPING = when_used(
+    r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command"
+)
 _NUMBER = when_used(r"\b0x[0-9a-f]+|\d+")
 # Before a message: corosync's subsystem, a time, a level, the function that logs it, the kernel and its clock.
 _HEAD = when_used(
@@ -60,7 +62,7 @@ _OUTPUT = when_used(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pac
 # syslog's tab and line break, and carets below a place
 _POINTERS = when_used(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = when_used(r"[^\W\d_]{3,}")
-_FOR_DEVELOPERS = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
+_DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
 
 class LogLevel(IntEnum):
@@ -87,16 +89,16 @@ def level_of(text: str) -> LogLevel:
 
 
 def grave_lines(text: str) -> list[str]:
-    """Return the lines of a program that were logged as one, without those of a low level unless there are no others."""
+    """Split lines that were logged as one, and drop those of a low level unless no others remain."""
     lines = _NEXT_LINE.split(text)
     return [line for line in lines if level_of(line) is not LogLevel.LOW] or lines
 
 
 def clause_of(text: str) -> str:
-    """Return a message without its time and tags; of several lines in one, the first grave one."""
+    """Return a message without its time and tags; if it has several lines, the first severe one."""
     lines = _NEXT_LINE.split(_WRITER.sub("", clean(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED])
-    grave = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
-    words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines)) if len(lines) > 1 else lines[0]))
+    severe = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
+    words = _TAGS.sub("", _STAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
     words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
     return _without_middle(words.rstrip(".! "), _LONGEST)
 
@@ -111,7 +113,7 @@ def _without_middle(words: str, longest: int) -> str:
 
 def weight_of(words: str, level: LogLevel) -> Weight:
     """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
-    if level is LogLevel.LOW or _IN_PASSING.search(words):
+    if level is LogLevel.LOW or _STARTING_OR_STOPPING.search(words):
         return Weight.NOTHING
     if is_general(words):
         return Weight.TROUBLE
@@ -131,21 +133,23 @@ def is_complaint(words: str) -> bool:
 
 
 def reports_success(words: str) -> bool:
-    """Say whether a program reports that it got on with its work."""
-    return _WELL.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
+    """Say whether a message reports success, such as "ready" or "listening on"."""
+    return _SUCCESS.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
 
 
 def are_telling(lines: list[str]) -> list[bool]:
-    """Say of each whole line whether it reports a success or a trouble, by its level or else its words."""
-    return [_is_telling(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789")) for line in lines]
+    """Say for each line whether it reports a success or a problem, judged by its level or else its words."""
+    return [
+        _is_informative(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789")) for line in lines
+    ]
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
-def _is_telling(shape: bytes) -> bool:
+def _is_informative(shape: bytes) -> bool:
     text = shape.decode()
     level = level_of(text)
     is_trouble = is_complaint(text) if level is LogLevel.NONE else level is not LogLevel.LOW
-    return is_trouble or _WELL.search(text) is not None
+    return is_trouble or _SUCCESS.search(text) is not None
 
 
 def is_general(words: str) -> bool:
@@ -154,13 +158,13 @@ def is_general(words: str) -> bool:
 
 
 def shape_of(words: str) -> str:
-    """Return what stays the same when a program repeats a message."""
+    """Replace each number with 0, so that repeats of a message compare equal."""
     return _NUMBER.sub("0", words)
 
 
 def bare_message(text: str) -> str:
     """Return a message without what programs write around it."""
-    words = _HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_FOR_DEVELOPERS)[0]
+    words = _HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_DEBUG_SEPARATOR)[0]
     return _without_middle(words, _LONGEST_BARE)
 
 

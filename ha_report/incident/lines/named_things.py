@@ -1,4 +1,4 @@
-"""What a message names, and which kind of error it reports, whichever program wrote it."""
+"""Extracts paths, addresses, ports, accounts and other names from the message of any program."""
 
 import posixpath
 from enum import Enum
@@ -33,7 +33,7 @@ _LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 
 
 class Error(Enum):
-    """The classes of errors; the rows with that `error_class` have their words."""
+    """The classes of errors; the symptoms with that `error_class` recognise their messages."""
 
     MISSING = "no-such-file"
     DENIED = "permission-denied"
@@ -72,12 +72,12 @@ class Message(NamedTuple):
     @property
     def file_names(self) -> list[str]:
         """The words in it that look like the name of a file without its folder."""
-        speaker = self.words.partition(".service: ")[0] + ".service"  # systemd begins each message with its unit
-        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name and name != speaker)]
+        unit = self.words.partition(".service: ")[0] + ".service"  # systemd begins each message with its unit
+        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name and name != unit)]
 
     @property
     def addresses(self) -> list[Ip]:
-        """The addresses in it that can be of another machine."""
+        """The addresses in it, except loopback and unspecified ones."""
         found = filter(None, map(ip_of, _ADDRESS.findall(self.words)))
         return [ip for ip in dict.fromkeys(found) if not (ip.is_loopback or ip.is_unspecified)]
 

@@ -1,10 +1,10 @@
-"""The lines of any program in files that somebody chose, such as a paste or a single log; not in a collector's bundle."""
+"""Reads the last lines of files that a person selected, such as a paste or a single log, as opposed to a bundle."""
 
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence, InputFile, Source
 
-_REACH = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
-_UNPACKED = 10_000  # lines: so far a compressed file is unpacked a second time
+_TAIL_LINES = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
+_MAX_COMPRESSED_LINES = 10_000  # a longer compressed file is not unpacked a second time
 
 
 @per_incident
@@ -15,7 +15,9 @@ def pasted_text(incident: Incident) -> dict[str, list[Evidence]]:
 
 
 def _last_lines(incident: Incident, entry: InputFile) -> list[Evidence]:
-    if entry.lines > _UNPACKED and incident.quotes.is_compressed(entry.path):
+    if entry.lines > _MAX_COMPRESSED_LINES and incident.quotes.is_compressed(entry.path):
         return []
-    lines = incident.quotes.around(Source(entry.path, incident.quotes.length(entry.path) or entry.lines), _REACH, 0)
+    lines = incident.quotes.around(
+        Source(entry.path, incident.quotes.length(entry.path) or entry.lines), _TAIL_LINES, 0
+    )
     return [line for line in lines if line.text]

@@ -23,16 +23,16 @@ from ha_report.incident.model.core import Evidence, Source
 LONGEST = 2000  # characters of a line that are quoted
 CONTEXT_LINES = 3  # lines before and after a proof that are quoted with it
 NEARBY_LINES = 120  # lines before and after a failure in which its cause is searched
-_BLOCK, _FEW_LINES = 1 << 16, 1 << 12  # bytes that are read at once, and where it is known where a line begins
-_QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
+_BLOCK, _SMALL_BLOCK = 1 << 16, 1 << 12  # bytes per read: in general, and if the line's offset is known
+_QUOTED_BYTES = 4 * LONGEST  # enough for that many characters of UTF-8
 # crm_mon up to 2.0 breaks the line of a failure before its time (print_failed_action and print_stonith_action of crm_mon).
 _CONTINUED = when_used(r".* (?:status|origin)=.*,")
 _CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
-_BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
-_PAGE = 100  # lines, which neighbouring troubles share
-_MOST_PAGES = 100  # of routine lines that are passed
+_MAX_LINES_BACKWARDS = 300  # up to this distance, reading backwards from a known offset is faster
+_PAGE = 100  # lines per cached page
+_MAX_PAGES = 100  # the search for lines that are not routine ends after this many pages
 _Test = Callable[[Evidence], bool]
-_MESSAGES = {
+_ROUTINE_MESSAGES = {
     r"(?:CROND?|crond?|/USR/SBIN/CRON)": r"\(\S+\) CMD(?:END)? \(",
     r"(?:CROND?|crond?|sshd(?:-session)?|\(systemd\)|systemd)": r"pam_unix\([\w-]+:session\): session (?:opened|closed) ",
     r"sshd(?:-session)?": r"Accepted \S+ for |Failed password for |Invalid user |Received disconnect from |Disconnected from "
@@ -40,16 +40,18 @@ _MESSAGES = {
     "systemd-logind": r"New session |Removed session |Session \S+ logged out",
     "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
 }
-_ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
+_ROUTINE = when_used(
+    "|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _ROUTINE_MESSAGES.items())
+)
 
 
 @dataclass(repr=False)
 class Places:
     """Where lines of a file begin, so that a quote need not read the file from its beginning."""
 
-    # In order: bytes of the file, and the number of whole lines in them.  Empty for a compressed file.
+    # Sorted checkpoints: a byte offset, and the number of lines before it.  Empty for a compressed file.
     passed: list[tuple[int, int]] = field(default_factory=list)
-    # The lines of events, in order, and the bytes before each; only if `passed` is not empty.
+    # The line numbers of events, in order, and their byte offsets; only if `passed` is not empty.
     lines: array[int] = field(default_factory=lambda: array("q"))
     begins: array[int] = field(default_factory=lambda: array("q"))
     # Of a compressed file, the lines of events and some around them: it can be read only from its beginning.
@@ -61,13 +63,16 @@ class Places:
         return self.kept.lines(first, min(last, self.total)) if self.kept else None
 
     def before(self, line: int) -> tuple[int, int]:
-        """Return the last known place at or before `line` where a line begins: the bytes and the lines before it."""
-        passed, event = bisect_right(self.passed, line - 1, key=lambda place: place[1]), bisect_right(self.lines, line)
+        """Return the last known line start at or before `line`, as the numbers of bytes and lines before it."""
+        passed, event = (
+            bisect_right(self.passed, line - 1, key=lambda offset: offset[1]),
+            bisect_right(self.lines, line),
+        )
         known = self.passed[passed - 1] if passed else (0, 0)
         return max(known, (self.begins[event - 1], self.lines[event - 1] - 1)) if event else known
 
-    def behind(self, line: int) -> tuple[int, int] | None:
-        """Return the first known place at or behind `line` where a line begins, as `before` does; None if there is none."""
+    def after(self, line: int) -> tuple[int, int] | None:
+        """Like `before`, for the first known line start at or after `line`; None if there is none."""
         event = bisect_left(self.lines, line)
         return (self.begins[event], self.lines[event] - 1) if event < len(self.lines) else None
 
@@ -77,12 +82,12 @@ class Quotes:
 
     def __init__(self, paths: Mapping[str, Path], places: Mapping[str, Places] | None = None) -> None:
         self._paths = paths
-        self._places = defaultdict(Places, places or {})
-        self._passed: dict[str, list[tuple[int, int]]] = {}  # of files without places, as far as they were read
-        self._ahead: dict[tuple[str, int, int], tuple[str, ...]] = {}
+        self._offsets = defaultdict(Places, places or {})
+        self._checkpoints: dict[str, list[tuple[int, int]]] = {}  # for files without known offsets
+        self._prefetched: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
         self._near = lru_cache(maxsize=16)(self._without_routine)  # several rules search the same lines
-        self._page = lru_cache(maxsize=4 * _MOST_PAGES)(self._read_page)
+        self._page = lru_cache(maxsize=4 * _MAX_PAGES)(self._read_page)
         self._matched: dict[Source, Evidence] = {}  # the last matches, which are quoted next
 
     def evidence(self, source: Source) -> Evidence:
@@ -109,7 +114,7 @@ class Quotes:
     def around(self, source: Source, before: int, after: int, is_near: _Test = bool) -> list[Evidence]:
         """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines.
 
-        For each of those there is one more from further away, as long as it `is_near`.
+        Each routine line is replaced by a line from further away, as long as `is_near` accepts it.
         """
         file, first, last = source.file, max(source.line - before, 1), source.line + after
         near, has_routine = self._near(file, first, last)
@@ -120,7 +125,11 @@ class Quotes:
         pages = range(last // _PAGE, self.length(file) // _PAGE + 1) if source.line == 1 else _pages(last, 1)
         later = (line for page in pages for line in self._page(file, page) if line.line > last)
         wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
-        return [*_further(earlier, wanted_before, is_near)[::-1], *near, *_further(later, wanted_after, is_near)]
+        return [
+            *_extra_lines(earlier, wanted_before, is_near)[::-1],
+            *near,
+            *_extra_lines(later, wanted_after, is_near),
+        ]
 
     def matching(self, source: Source, reach: int, pattern: re.Pattern[str]) -> list[Evidence]:
         """Return the lines that match, up to `reach` lines before and after `source`."""
@@ -129,78 +138,80 @@ class Quotes:
         return list(self._matched.values())
 
     def _without_routine(self, file: str, first: int, last: int) -> tuple[list[Evidence], bool]:
-        """Return a stretch without its routine lines, and whether it has any."""
+        """Return a range of lines without the routine ones, and whether there were any."""
         lines = self.stretch(file, first, last)
         others = [line for line in lines if not is_routine(line.text)]
         return others, len(others) < len(lines)
 
     def _read_page(self, file: str, page: int) -> list[Evidence]:
         """Return the lines of a page; none if a long compressed file would have to be unpacked for it."""
-        first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._places[file]
-        if first > places.total or (not places.passed and first > _PAGE * _MOST_PAGES):
+        first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._offsets[file]
+        if first > places.total or (not places.passed and first > _PAGE * _MAX_PAGES):
             return []
         return _numbered(file, self._read(file, first, last), first)
 
     def length(self, file: str) -> int:
         """Return how many lines a log has; 0 for any other file."""
-        return self._places[file].total
+        return self._offsets[file].total
 
     def distance(self, file: str, line: int) -> int:
         """Return how many lines must be read to get to `line`."""
-        return line - 1 - self._places[file].before(line)[1]
+        return line - 1 - self._offsets[file].before(line)[1]
 
     def is_at_hand(self, file: str, first: int, last: int) -> bool:
         """Say whether the lines from `first` to `last` are known without reading the file."""
-        return (file, first, last) in self._ahead or self._places[file].at_hand(first, last) is not None
+        return (file, first, last) in self._prefetched or self._offsets[file].at_hand(first, last) is not None
 
     def only_from_the_beginning(self, file: str, ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
-        """Return the `wanted` ranges of lines that can be reached only by reading the file from its beginning."""
+        """Return the ranges of lines that can be reached only by reading the file from its beginning."""
         return (
-            [stretch for stretch in ranges if not self.is_at_hand(file, *stretch)] if self.is_compressed(file) else []
+            [line_range for line_range in ranges if not self.is_at_hand(file, *line_range)]
+            if self.is_compressed(file)
+            else []
         )
 
     def is_compressed(self, file: str) -> bool:
-        """Say whether no places are known in a file, so that it is read from its beginning."""
-        return not self._places[file].passed
+        """Say whether a file has no known line offsets, so that it must be read from its beginning."""
+        return not self._offsets[file].passed
 
     def read_ahead(self, file: str, wanted: Iterable[tuple[int, int]]) -> None:
-        """Read those ranges of lines that are `only_from_the_beginning` in one pass, and keep them.
+        """Prefetch the `wanted` ranges of a compressed file in one pass.
 
         Ranges that can no longer be read are empty.
         """
-        stretches = sorted(self.only_from_the_beginning(file, wanted))
-        self._ahead |= {(file, first, last): () for first, last in stretches}
+        ranges = sorted(self.only_from_the_beginning(file, wanted))
+        self._prefetched |= {(file, first, last): () for first, last in ranges}
         path = self._paths.get(file)
-        if path is None or not stretches:
+        if path is None or not ranges:
             return
         with suppress(*DAMAGE), opened(path) as stream:
-            lines = _Lines(stream, 1, _BLOCK)
-            for first, last in stretches:
-                self._ahead[file, first, last] = lines.stretch(first, last)
+            lines = _LineReader(stream, 1, _BLOCK)
+            for first, last in ranges:
+                self._prefetched[file, first, last] = lines.stretch(first, last)
 
     def _read(self, file: str, first: int, last: int) -> tuple[str, ...]:
         """Return the lines from `first` to `last`."""
-        if (file, first, last) in self._ahead:
-            return self._ahead[file, first, last]
-        path, places = self._paths.get(file), self._places[file]
+        if (file, first, last) in self._prefetched:
+            return self._prefetched[file, first, last]
+        path, places = self._paths.get(file), self._offsets[file]
         kept = places.at_hand(first, last)
         if kept is not None:
-            return _shown(kept)
+            return _decoded(kept)
         if path is None:
             return ()
         try:
-            # A file with known places is not compressed, so that need not be checked.
+            # A file with known offsets is not compressed, so that need not be checked.
             with path.open("rb") if places.passed else opened(path) as stream:
-                passed = self._passed.setdefault(file, [(0, 0)])
+                passed = self._checkpoints.setdefault(file, [(0, 0)])
                 begin, before = max(places.before(first), _last_before(passed, first))
-                after = places.behind(first)
-                if after is not None and after[1] + 1 - first < min(first - 1 - before, _BACK):
-                    begin, before = _back(stream, after[0], after[1] + 1 - first), first - 1
+                after = places.after(first)
+                if after is not None and after[1] + 1 - first < min(first - 1 - before, _MAX_LINES_BACKWARDS):
+                    begin, before = _offset_lines_back(stream, after[0], after[1] + 1 - first), first - 1
                 stream.seek(begin)
-                block = _FEW_LINES if before + 1 == first else _BLOCK
-                lines = _Lines(stream, before + 1, block, begin)
+                block = _SMALL_BLOCK if before + 1 == first else _BLOCK
+                lines = _LineReader(stream, before + 1, block, begin)
                 found = lines.stretch(first, last)
-                passed.extend(place for place in lines.passed if place > passed[-1])
+                passed.extend(offset for offset in lines.passed if offset > passed[-1])
                 return found
         except DAMAGE:
             return ()
@@ -210,22 +221,22 @@ def _numbered(file: str, texts: Iterable[str], first: int) -> list[Evidence]:
     return [Evidence(file, number, text) for number, text in enumerate(texts, first)]
 
 
-def _further(lines: Iterable[Evidence], most: int, is_near: _Test) -> list[Evidence]:
+def _extra_lines(lines: Iterable[Evidence], most: int, is_near: _Test) -> list[Evidence]:
     return [*islice(takewhile(is_near, (line for line in lines if not is_routine(line.text))), max(most, 0))]
 
 
 def _pages(line: int, step: int) -> range:
     """Return the pages that are searched from `line` on, forwards or backwards."""
-    return range(line // _PAGE, max(line // _PAGE + step * _MOST_PAGES, -1), step)
+    return range(line // _PAGE, max(line // _PAGE + step * _MAX_PAGES, -1), step)
 
 
 def _last_before(passed: list[tuple[int, int]], line: int) -> tuple[int, int]:
-    return passed[bisect_right(passed, line - 1, key=lambda place: place[1]) - 1]
+    return passed[bisect_right(passed, line - 1, key=lambda offset: offset[1]) - 1]
 
 
-def _back(stream: BinaryIO, begin: int, lines: int) -> int:
+def _offset_lines_back(stream: BinaryIO, begin: int, lines: int) -> int:
     """Return the byte at which the line begins that is `lines` lines before the line at `begin`."""
-    size = _FEW_LINES
+    size = _SMALL_BLOCK
     while True:
         start = max(begin - size, 0)
         stream.seek(start)
@@ -237,12 +248,12 @@ def _back(stream: BinaryIO, begin: int, lines: int) -> int:
         size *= 4
 
 
-class _Lines:
+class _LineReader:
     """Reads the lines of a stream in blocks: a log can have a gigabyte, and a single line forty megabytes."""
 
-    def __init__(self, stream: BinaryIO, number: int, at_once: int, begin: int = 0) -> None:
-        self._stream, self._at_once = stream, at_once
-        self._place = begin  # bytes of the file before what is read next
+    def __init__(self, stream: BinaryIO, number: int, block_size: int, begin: int = 0) -> None:
+        self._stream, self._block_size = stream, block_size
+        self._offset = begin  # bytes of the file before what is read next
         self._last_begin = begin  # bytes before the last line that was begun
         self._last_size = 0  # bytes of that line in the block
         self.passed: list[tuple[int, int]] = []  # where blocks began: bytes and lines of the file before them
@@ -250,7 +261,7 @@ class _Lines:
         self._block, self._newlines = b"", 0  # what was read, without the rest of very long lines
 
     def stretch(self, first: int, last: int) -> tuple[str, ...]:
-        """Return the lines from `first`, which is not before that of the last time, to `last`."""
+        """Return the lines from `first` to `last`; `first` must not decrease from one call to the next."""
         while self._newlines < first - self._number:
             self._drop_whole_lines()
             if not self._read():
@@ -258,7 +269,7 @@ class _Lines:
         while self._newlines <= last - self._number and self._read():
             pass
         begin, end = first - self._number, last - self._number + 1
-        return _shown(self._block.split(b"\n", end)[begin:end])
+        return _decoded(self._block.split(b"\n", end)[begin:end])
 
     def _drop_whole_lines(self) -> None:
         if self._newlines:
@@ -267,14 +278,14 @@ class _Lines:
             self.passed.append((self._last_begin, self._number - 1))
 
     def _read(self) -> bool:
-        """Add the next block; return whether there is one.  Of a line that is longer than any quote the rest is dropped."""
-        more = self._stream.read(self._at_once)
+        """Append the next block, truncating very long lines; return False at the end of the file."""
+        more = self._stream.read(self._block_size)
         newline = more.rfind(b"\n")
         kept = more if self._last_size <= _QUOTED_BYTES else _from_newline(more)
         if newline >= 0:
-            self._last_begin, self._last_size = self._place + newline + 1, 0
+            self._last_begin, self._last_size = self._offset + newline + 1, 0
         self._last_size += len(more) - newline - 1
-        self._place += len(more)
+        self._offset += len(more)
         self._block += kept
         self._newlines += kept.count(b"\n")
         return bool(more)
@@ -286,11 +297,11 @@ def _from_newline(block: bytes) -> bytes:
     return newline + rest
 
 
-def _shown(lines: Iterable[bytes]) -> tuple[str, ...]:
+def _decoded(lines: Iterable[bytes]) -> tuple[str, ...]:
     return tuple([line.decode("utf-8", "replace").rstrip("\r")[:LONGEST] for line in lines])
 
 
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def is_routine(line: str) -> bool:
-    """Say whether a whole line is of a login or of cron; its program is the word before the first colon and blank."""
+    """Say whether a line is a routine message of cron or a login; the program is the word before the first ": "."""
     return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None

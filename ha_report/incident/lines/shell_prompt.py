@@ -1,4 +1,4 @@
-"""Reads a shell's prompt above the output of a command: on which host somebody ran what.
+"""Parses a shell prompt in pasted text into its host and command.
 
 Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps aux".
 """
@@ -23,7 +23,7 @@ class Prompt(NamedTuple):
 
 
 def prompt_in(text: str) -> Prompt | None:
-    """Return the prompt that a line, without blanks around it, has if it names a host; None for any other line."""
+    """Parse a stripped line as a prompt that names a host; None for any other line."""
     found = _PROMPT.fullmatch(text) if len(text) <= LONGEST else None
     if found is None:
         return None

@@ -1,4 +1,4 @@
-"""Finds the lines of the last status output that show something, as proof."""
+"""Finds lines in the latest status output to quote as evidence."""
 
 from collections.abc import Callable, Sequence
 
@@ -8,7 +8,7 @@ from ha_report.incident.nodes.fence_devices import fence_devices
 
 
 def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
-    """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
+    """Return the first line with the word `name` and all `words`, from the latest crm_mon output that has one."""
     printed = [snapshot for snapshot in incident.snapshots if snapshot.format != "cib"]
     return _last_lines(incident, printed, name, lambda text: all(word in text for word in words))[:1]
 

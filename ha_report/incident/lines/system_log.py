@@ -20,16 +20,16 @@ from ha_report.incident.operations.run_periods import good_periods, period_of
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
-_MOST_AHEAD = 2000  # places around which lines are read ahead
-_LOOKED_BACK = 3000  # lines
-_SHOWN = 160  # characters of a line that a sentence quotes
-_SECONDS = 30  # between lines that belong together
-_MIXED_FORMATS = ("syslog", "journal")
-_MIXED = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
+_MAX_PREFETCHED = 2000  # ranges of lines
+_LOOK_BACK_LINES = 3000  # lines
+_MAX_QUOTE_LENGTH = 160  # characters of a line that a sentence quotes
+_NEARBY_S = 30  # between lines that belong together
+_SYSTEM_LOG_FORMATS = ("syslog", "journal")
+_SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
 
 
 def system_lines(incident: Incident, node: str | None, time_us: int | None, pattern: re.Pattern[str]) -> list[Evidence]:
-    """Return the matching lines near `time_us` in the logs of `node` that all programs write to."""
+    """Return the matching lines near `time_us` in the system logs of `node`."""
     found: dict[str, Evidence] = {}
     for anchor in _anchors(incident, node, time_us):
         for line in _near(incident, anchor, pattern):
@@ -38,43 +38,49 @@ def system_lines(incident: Incident, node: str | None, time_us: int | None, patt
 
 
 def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: int) -> list[tuple[int, Evidence]]:
-    """Return the lines of a period in the logs of `node` that all programs write to, each with its time in whole seconds.
+    """Return the lines of a period in the system logs of `node`, each with its time in whole seconds.
 
-    Of a busy log they are those near the begin, the middle and the end.
+    For a busy log, only the lines near the start, the middle and the end of the period are returned.
     """
-    events = dict.fromkeys(event for at in _instants(begin_us, end_us) for event in _events_near(incident, node, at))
+    events = dict.fromkeys(
+        event for moment_us in _begin_middle_end(begin_us, end_us) for event in _events_near(incident, node, moment_us)
+    )
     seconds = range(begin_us // SECOND, end_us // SECOND + 1)
     found = {line: time_us for event in events for line, time_us in _lines_in(incident, event, seconds)}
     return [(time_us, line) for line, time_us in sorted(found.items())]
 
 
 def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
-    """Yield the lines around an event that were written in some seconds, each with its time."""
+    """Yield the lines around an event that were written within `seconds`, each with its time."""
     anchor = Source(event.file, event.line)
     text = _text_at(incident, anchor)
-    if (known := clock_of(text)) is None:
+    if (event_time_of_day := clock_of(text)) is None:
         return
-    own = (event.time_us or 0) // SECOND
-    reached = range(min(own, seconds.start), max(own + 1, seconds.stop))
+    event_s = (event.time_us or 0) // SECOND
+    searched = range(min(event_s, seconds.start), max(event_s + 1, seconds.stop))
 
     def second_of(line: Evidence) -> int | None:
-        written = clock_of(line.text)
-        return None if written is None else own + (written - known + DAY_S // 2) % DAY_S - DAY_S // 2
+        time_of_day = clock_of(line.text)
+        return (
+            None
+            if time_of_day is None
+            else event_s + (time_of_day - event_time_of_day + DAY_S // 2) % DAY_S - DAY_S // 2
+        )
 
     for line in incident.quotes.around(
-        anchor, NEARBY_LINES, NEARBY_LINES, lambda line: (second_of(line) or own) in reached
+        anchor, NEARBY_LINES, NEARBY_LINES, lambda line: (second_of(line) or event_s) in searched
     ):
         if (second := second_of(line)) is not None and second in seconds and not are_days_apart(text, line.text):
             yield line, second * SECOND
 
 
 def hosts_near(incident: Incident, node: str | None, period: TimeRange) -> set[str | None]:
-    """Return the names under which a node writes to those logs in a period: other hosts may write to them, too."""
-    anchors = (anchor for at in _instants(*period) for anchor in _anchors(incident, node, at))
+    """Return the host names that a node uses in its system logs in a period; other hosts may log there, too."""
+    anchors = (anchor for moment_us in _begin_middle_end(*period) for anchor in _anchors(incident, node, moment_us))
     return {None, node, *(incident.fields_of(incident.quotes.evidence(anchor).text).node for anchor in anchors)}
 
 
-def _instants(begin_us: int, end_us: int) -> tuple[int, ...]:
+def _begin_middle_end(begin_us: int, end_us: int) -> tuple[int, ...]:
     return begin_us, (begin_us + end_us) // 2, end_us
 
 
@@ -83,28 +89,28 @@ def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Itera
 
 
 def _events_near(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Event]:
-    """Yield for each mixed log of `node` the event nearest to `time_us`."""
+    """Yield for each system log of `node` the event nearest to `time_us`."""
     if time_us is None or node is None:
         return
-    for events in _mixed(incident).get(node, {}).values():
-        place = bisect_left(events, time_us, key=time_or_end)
-        nearest = min(events[max(place - 1, 0) : place + 1], key=lambda event: abs(time_or_end(event) - time_us))
-        if abs(time_or_end(nearest) - time_us) <= _SECONDS * SECOND:
+    for events in _system_log_events(incident).get(node, {}).values():
+        index = bisect_left(events, time_us, key=time_or_end)
+        nearest = min(events[max(index - 1, 0) : index + 1], key=lambda event: abs(time_or_end(event) - time_us))
+        if abs(time_or_end(nearest) - time_us) <= _NEARBY_S * SECOND:
             yield nearest
 
 
 @per_incident
-def _mixed(incident: Incident) -> dict[str | None, dict[str, list[Event]]]:
-    """Return the events of each node in each mixed log, in order."""
-    mixed = {file.path for file in incident.inputs if _is_mixed(file)}
-    by_node = grouped((event for event in incident.event_rows if event.file in mixed), lambda event: event.writer)
+def _system_log_events(incident: Incident) -> dict[str | None, dict[str, list[Event]]]:
+    """Return the events of each node in each system log, in order."""
+    system_logs = {file.path for file in incident.inputs if _is_system_log(file)}
+    by_node = grouped((event for event in incident.event_rows if event.file in system_logs), lambda event: event.writer)
     return {node: grouped(events, lambda event: event.file) for node, events in by_node.items()}
 
 
-def _is_mixed(file: InputFile) -> bool:
+def _is_system_log(file: InputFile) -> bool:
     """Say whether all programs write to a log: by its format, or by its usual name."""
-    return (file.format or "").startswith(_MIXED_FORMATS) or any(
-        name in file.path.rsplit("/", 1)[-1] for name in _MIXED
+    return (file.format or "").startswith(_SYSTEM_LOG_FORMATS) or any(
+        name in file.path.rsplit("/", 1)[-1] for name in _SYSTEM_LOG_NAMES
     )
 
 
@@ -114,19 +120,19 @@ def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Itera
     begin = clock_of(text)
     for line in incident.quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
-        is_near = begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _SECONDS
+        is_near = begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _NEARBY_S
         if is_near and not are_days_apart(text, line.text):
             yield line
 
 
 def _text_at(incident: Incident, anchor: Source) -> str:
-    """Return the line at an anchor, whose neighbours are read next."""
-    if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+    """Return the text of the line at `anchor`, prefetching its surroundings if the log is compressed."""
+    if incident.quotes.only_from_the_beginning(anchor.file, [_range_around(anchor)]):
         _read_ahead(incident)
     return incident.quotes.evidence(anchor).text
 
 
-def _stretch(anchor: Source) -> tuple[int, int]:
+def _range_around(anchor: Source) -> tuple[int, int]:
     return max(anchor.line - NEARBY_LINES, 1), anchor.line + NEARBY_LINES
 
 
@@ -137,30 +143,32 @@ def _read_ahead(incident: Incident) -> None:
     moments += [(failure.node, failure.time_us) for failure in failures(incident)]
     for failure in failures(incident):
         for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure)):
-            moments += [(node, time_us) for time_us in _instants(*period)] if period else []
-    anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _anchors(incident, *moment))][:_MOST_AHEAD]
+            moments += [(node, time_us) for time_us in _begin_middle_end(*period)] if period else []
+    anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _anchors(incident, *moment))][:_MAX_PREFETCHED]
     for file, sources in grouped(anchors, lambda anchor: anchor.file).items():
         incident.quotes.read_ahead(
-            file, [part for each in sources for part in (_stretch(each), (each.line, each.line))]
+            file, [part for each in sources for part in (_range_around(each), (each.line, each.line))]
         )
 
 
 def words_of(line: Evidence) -> str:
     """Return a log line without its header."""
-    return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_SHOWN]
+    return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_MAX_QUOTE_LENGTH]
 
 
 def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple[int, Evidence]]:
-    """Return the last lines of the mixed logs of `node` up to a time, in order, each with its time in whole seconds."""
+    """Return the last lines of the system logs of `node` up to a time, in order, each with its time in whole seconds."""
     found = []
     for event in _events_near(incident, node, end_us):
-        stretch = max(event.line - _LOOKED_BACK, 1), event.line
+        line_range = max(event.line - _LOOK_BACK_LINES, 1), event.line
         text = _text_at(incident, Source(event.file, event.line))
-        known, own = clock_of(text), (event.time_us or 0) // SECOND
-        if known is None or (stretch[0] > 1 and incident.quotes.only_from_the_beginning(event.file, [stretch])):
+        event_time_of_day, event_s = clock_of(text), (event.time_us or 0) // SECOND
+        if event_time_of_day is None or (
+            line_range[0] > 1 and incident.quotes.only_from_the_beginning(event.file, [line_range])
+        ):
             continue
-        for line in incident.quotes.stretch(event.file, *stretch):
-            written = clock_of(line.text)
-            if written is not None and not are_days_apart(text, line.text):
-                found.append(((own - (known - written) % DAY_S) * SECOND, line))
+        for line in incident.quotes.stretch(event.file, *line_range):
+            time_of_day = clock_of(line.text)
+            if time_of_day is not None and not are_days_apart(text, line.text):
+                found.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
     return sorted(each for each in found if end_us - DAY_S // 2 * SECOND < each[0] <= end_us)

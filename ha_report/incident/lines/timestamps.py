@@ -1,4 +1,4 @@
-"""The time at the head of a line of any program, as it is written: without a year or a zone."""
+"""Reads the timestamp at the start of any program's line, without a year or a time zone."""
 
 from datetime import timezone
 from functools import lru_cache
@@ -22,13 +22,13 @@ _DATE = when_used(
 
 
 class PartialTimestamp(NamedTuple):
-    """A written time."""
+    """A timestamp as it is written in a log line."""
 
     second: int  # of the day
     day: tuple[int, int] | None  # month and day
 
     def is_near(self, other: "PartialTimestamp", before_s: int, after_s: int) -> bool:
-        """Say whether it is at most so long before or after another time."""
+        """Say whether it is at most `before_s` before `other`, or `after_s` after it."""
         if self.day and other.day and self.day != other.day:
             return False
         return -after_s <= (other.second - self.second + DAY_S // 2) % DAY_S - DAY_S // 2 <= before_s
@@ -39,19 +39,24 @@ def stamp_of(text: str) -> PartialTimestamp | None:
     """Return the time at the head of a line."""
     if (found := _CLOCK.search(text, 0, _HEAD)) is None:
         return stamp_at(int(epoch[1]) * SECOND) if (epoch := _EPOCH.match(text)) else None
+    return PartialTimestamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), _month_and_day(text))
+
+
+def _month_and_day(text: str) -> tuple[int, int] | None:
     date = _DATE.search(text, 0, _HEAD)
-    name = date and (date["name"] or date["name_2"])
-    month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
-    day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
-    return PartialTimestamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None)
+    if date is None:
+        return None
+    name = date["name"] or date["name_2"]
+    month = _MONTHS.get(name, 0) if name else int(date["month"])
+    return (month, int(date["day"] or date["day_2"] or date["day_3"])) if month else None
 
 
-def are_days_apart(one: str, other: str) -> bool:
+def are_days_apart(line: str, other_line: str) -> bool:
     """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
-    up_to_hour = one.partition(":")[0]
-    if len(up_to_hour) >= _DATE_AND_HOUR and up_to_hour[-1].isdigit() and other.startswith(up_to_hour):
+    up_to_hour = line.partition(":")[0]
+    if len(up_to_hour) >= _DATE_AND_HOUR and up_to_hour[-1].isdigit() and other_line.startswith(up_to_hour):
         return False
-    first, second = stamp_of(one), stamp_of(other)
+    first, second = stamp_of(line), stamp_of(other_line)
     if not (first and first.day and second and second.day):
         return False
     if abs(first.second - second.second) <= DAY_S // 2:
@@ -61,7 +66,7 @@ def are_days_apart(one: str, other: str) -> bool:
 
 
 def stamps_of(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
-    """Return when a trouble happened as its lines write it, or else in the zone of the logs."""
+    """Return the timestamps of the lines that report a trouble; without any, its time in the zone of the logs."""
     texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
     written = [stamp for text in texts if (stamp := stamp_of(text))]
     return written or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])

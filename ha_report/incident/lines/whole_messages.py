@@ -1,4 +1,4 @@
-"""Reads a message of several lines by its shape: stack traces, DETAIL and HINT, indented lines, and the program's advice."""
+"""Joins multi-line messages: stack traces, DETAIL and HINT lines, and indented lines.  Also finds a program's advice."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -8,7 +8,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import clause_of, is_complaint, is_general
 
 _SEARCHED = 2048  # characters of a line
-_MOST_JOINED = 6  # lines of prose
+_MAX_JOINED = 6  # lines of prose
 _INDENTED = when_used(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
 _TRACEBACK = "Traceback (most recent call last)"
 # Of Java and JavaScript, Python, Ruby and Go.
@@ -20,7 +20,7 @@ _EXCEPTION = when_used(
     r"(?:#011|\s)*(?:Caused by: |Exception in thread \"[^\"]*\" )?(?:[a-z_][\w$]*\.)*(?P<words>(?:[A-Z][\w$]*)?(?:Error|Exception)(?:: .*|$))"
     r"|\S+:\d+:in [`'][^']*': (?P<of_ruby>.* \([A-Z][\w:]*\))$"
 )
-_OF_CODE = when_used(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
+_PROGRAMMING_ERROR = when_used(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
 _PYTHON_FILE = when_used(r'File "(/[^"]+)"')
 _ADDITION = when_used(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
 _SENTENCE_END = when_used(r"(?<=[.!?;]) +(?=[A-Z])")
@@ -29,32 +29,32 @@ _ADVICE = when_used(
     r"(?:(?:re-?)?run|use|try|delete|remove|set|increase|raise|reduce|make (?:a|sure)|add|install|execute|consider|create|upgrade|specify)"
     r" (?!of\b|failed|error|to\b|again|later)\S+"
 )
-_ONLY_POINTS = when_used(
+_REFERS_ELSEWHERE = when_used(
     r"(?i)--help|\s-h\b|for (?:more )?(?:details|information|help)\W*$|journalctl|systemctl status"
 )
 
 
 class Whole(NamedTuple):
-    """A message, with the places of its lines among those that were given."""
+    """A message of one or more lines; `places` has the indexes of its lines in the input."""
 
     places: range
-    deciding: int  # the place of the line that has `words`
+    deciding: int  # the index of the line that `words` comes from
     words: str
     hint: str = ""
     is_exception: bool = False
 
 
 def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[Whole]:
-    """Yield the messages in consecutive lines of one program; each line is given whole, and without its header."""
+    """Yield the messages in consecutive lines of one program; each line is a pair of its full text and its message."""
     first = 0
-    for place in range(1, len(lines) + 1):
-        if place == len(lines) or not _continues(lines[first], lines[place - 1], lines[place]):
-            yield _read(range(first, place), [message[:_SEARCHED] for _, message in lines[first:place]])
-            first = place
+    for index in range(1, len(lines) + 1):
+        if index == len(lines) or not _continues(lines[first], lines[index - 1], lines[index]):
+            yield _read(range(first, index), [message[:_SEARCHED] for _, message in lines[first:index]])
+            first = index
 
 
 def is_frame(message: str) -> bool:
-    """Say whether a line of a stack trace only tells where the program was."""
+    """Say whether a line is a frame of a stack trace."""
     return _FRAME.match(message[:_SEARCHED]) is not None
 
 
@@ -65,7 +65,7 @@ def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, 
         return before is head or _INDENTED.match(before[0]) is not None
     if _TRACEBACK in message:
         return False
-    if before is head and _is_cut(head[1], message):
+    if before is head and _is_split_error(head[1], message):
         return True
     if is_frame(message) or _ADDITION.search(message[:_SEARCHED]) or message.lstrip().startswith("Caused by: "):
         return True
@@ -79,15 +79,15 @@ def _read(places: range, messages: Sequence[str]) -> Whole:
     if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
         return Whole(places, places[-1], _faulty_module(messages) + clause_of(messages[-1]), is_exception=True)
     matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
-    exceptions = [(place, found["words"] or found["of_ruby"]) for place, found in matches if found]
+    exceptions = [(index, found["words"] or found["of_ruby"]) for index, found in matches if found]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
-        place, words = max(
+        index, words = max(
             reversed(exceptions),
-            key=lambda each: clarity(each[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
+            key=lambda exception: clarity(exception[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
         )
-        return Whole(places, place, clause_of(words), is_exception=True)
+        return Whole(places, index, clause_of(words), is_exception=True)
     words, hint = clause_of(messages[0]), ""
-    for message in [message for message in messages[1:] if not is_frame(message)][:_MOST_JOINED]:
+    for message in [message for message in messages[1:] if not is_frame(message)][:_MAX_JOINED]:
         addition = _ADDITION.search(message)
         if addition and addition["kind"] == "HINT":
             hint = " ".join(addition["words"].split())
@@ -101,13 +101,13 @@ def _read(places: range, messages: Sequence[str]) -> Whole:
 def advice_in(message: str) -> str | None:
     """Return the sentence in which a program says what to do."""
     for sentence in _SENTENCE_END.split(message[:_SEARCHED]):
-        if (found := _ADVICE.search(sentence)) and not _ONLY_POINTS.search(sentence):
+        if (found := _ADVICE.search(sentence)) and not _REFERS_ELSEWHERE.search(sentence):
             return sentence[found.start() + 1 if found[0][0] in ":;" else 0 :].strip(" .")
     return None
 
 
-def _is_cut(first: str, second: str) -> bool:
-    """Say whether one error stands in two lines: the first names the thing, and the second says what is wrong with it."""
+def _is_split_error(first: str, second: str) -> bool:
+    """Say whether one error spans two lines: the first names the object, and the second says what is wrong with it."""
     return is_complaint(first[:_SEARCHED]) and (first.endswith(":") or is_general(clause_of(second)))
 
 
@@ -121,4 +121,4 @@ def _continuation(words: str, message: str) -> str:
 def _faulty_module(traceback: Sequence[str]) -> str:
     """Return "FILE: " for a Python traceback whose exception is a mistake in the code of its last frame."""
     files = [found[1] for line in traceback if (found := _PYTHON_FILE.search(line))]
-    return f"{files[-1]}: " if files and _OF_CODE.match(traceback[-1]) else ""
+    return f"{files[-1]}: " if files and _PROGRAMMING_ERROR.match(traceback[-1]) else ""

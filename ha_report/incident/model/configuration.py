@@ -1,4 +1,4 @@
-"""Data classes of files that are no logs or snapshots: network, configuration, membership, versions, machines.
+"""Data classes for files other than logs and snapshots: network, configuration, membership, versions, machines.
 
 Each row has its `source`.  Unknown is None, never a guess.
 """
@@ -14,7 +14,7 @@ class Interface(NamedTuple):
     """A network interface of a node."""
 
     name: str
-    up: bool | None  # set up by an administrator, with or without a cable
+    up: bool | None  # administratively up, with or without a carrier
     mac: str | None  # lower case; None also if it has none, such as lo
     mtu: int | None  # bytes
     source: Source
@@ -41,12 +41,12 @@ class Route(NamedTuple):
     interface: str | None
     gateway: str | None  # None: the network is on the link
     scope: str | None  # "link", "global", "host"
-    source_address: str | None  # that packets leave with
+    source_address: str | None  # the preferred source of outgoing packets
     source: Source
 
 
 class Neighbour(NamedTuple):
-    """What a node knows of another machine's hardware address (ARP, NDP)."""
+    """An entry of the ARP or NDP cache."""
 
     address: str
     interface: str | None
@@ -59,7 +59,7 @@ class Reply(NamedTuple):
     """An answer to one ping."""
 
     sequence: int
-    time_ms: float | None  # there and back
+    time_ms: float | None  # round trip
     source: Source
 
 
@@ -77,14 +77,14 @@ class Ping(NamedTuple):
 
 
 class NetworkFacts(NamedTuple):
-    """What one file has on a node's network."""
+    """The network data that one file contains."""
 
     interfaces: tuple[Interface, ...] = ()
     addresses: tuple[Address, ...] = ()
     routes: tuple[Route, ...] = ()
     neighbours: tuple[Neighbour, ...] = ()
     pings: tuple[Ping, ...] = ()
-    undecoded: tuple[Source, ...] = ()  # lines that the reader does not know, among others that it knows
+    undecoded: tuple[Source, ...] = ()  # lines that the parser did not understand
 
 
 @dataclass(frozen=True)
@@ -117,7 +117,7 @@ class ConfiguredResource:
 
 
 class Constraint(NamedTuple):
-    """Where, with what, after what or under which ticket resources may run."""
+    """A location, colocation, order or ticket constraint."""
 
     id: str | None  # pcs shows ids only with --full
     kind: str  # "location", "colocation", "order", "ticket"
@@ -130,7 +130,7 @@ class Constraint(NamedTuple):
 
 @dataclass(frozen=True)
 class Configuration:
-    """What one file has on the cluster's configuration."""
+    """The cluster configuration that one file contains."""
 
     source_format: str  # "crm", "pcs", "cib"
     resources: tuple[ConfiguredResource, ...] = ()
@@ -143,12 +143,12 @@ class Configuration:
     property_sources: dict[str, Source] = field(default_factory=dict)
     rsc_default_sources: dict[str, Source] = field(default_factory=dict)
     op_default_sources: dict[str, Source] = field(default_factory=dict)
-    undecoded: tuple[Source, ...] = ()  # lines that no rule of the reader understood
-    is_cut_off: bool = False  # its file ends within it
+    undecoded: tuple[Source, ...] = ()  # lines that the parser did not understand
+    is_cut_off: bool = False  # the file is truncated
 
     @property
     def is_whole(self) -> bool:
-        """Whether this is all that is configured, and no part of it: only then does a missing entry prove anything."""
+        """Whether this is the complete configuration: only then does a missing entry prove anything."""
         return not self.is_cut_off and (self.source_format == "cib" or bool(self.properties))
 
 
@@ -185,14 +185,14 @@ class MembersSeen(NamedTuple):
 
 @dataclass(frozen=True)
 class StackFacts:
-    """What one file has on the layer below Pacemaker; `sources` has the line of each field that is known."""
+    """The corosync or Heartbeat data in one file; `sources` has the line of each known field."""
 
-    source: Source  # the first line that has any of it
+    source: Source  # the first line with such data
     stack: str | None = None  # "corosync", "heartbeat"
     cluster_name: str | None = None
     transport: str | None = None  # "knet", "udpu", "udp"; Heartbeat: "bcast", "ucast", ... several with blanks
     nodes: tuple[Member, ...] = ()
-    lost_nodes: tuple[Member, ...] = ()  # that Pacemaker remembers, though they are no members
+    lost_nodes: tuple[Member, ...] = ()  # former members that Pacemaker still lists
     links: tuple[ClusterLink, ...] = ()
     local_id: int | None = None  # node id of the node that was asked
     token_ms: int | None = None  # None: corosync's default applies
@@ -204,9 +204,9 @@ class StackFacts:
     two_node: bool | None = None
     wait_for_all: bool | None = None
     logfile: str | None = None
-    shared_settings: dict[str, str] = field(default_factory=dict)  # of corosync.conf, which all nodes must have alike
+    shared_settings: dict[str, str] = field(default_factory=dict)  # of corosync.conf; must be equal on all nodes
     settings: tuple[SystemSetting, ...] = ()  # all of corosync.conf, by their keys in corosync-cmapctl: "totem.token"
-    loaded: tuple[SystemSetting, ...] = ()  # those that corosync runs with, from corosync-cmapctl
+    loaded: tuple[SystemSetting, ...] = ()  # the runtime values, from corosync-cmapctl
     members_seen: tuple[MembersSeen, ...] = ()  # a text can have the outputs of several nodes
     sources: dict[str, Source] = field(default_factory=dict)
     undecoded: tuple[Source, ...] = ()
@@ -221,7 +221,7 @@ class Version(NamedTuple):
 
 @dataclass(frozen=True)
 class VersionFacts:
-    """What one file has on installed software."""
+    """The software versions that one file lists."""
 
     packages: dict[str, Version] = field(default_factory=dict)  # "pacemaker", "cluster-glue", ... in lower case
     distribution: Version | None = None  # "Debian GNU/Linux 12 (bookworm)"
@@ -288,7 +288,7 @@ class CollectedNode(NamedTuple):
     """The result of collecting from a node."""
 
     name: str
-    clock_offset_s: float | None  # the node's clock less that of the machine that collected
+    clock_offset_s: float | None  # the node's clock minus the collecting machine's
     unanswered: tuple[str, ...]  # items whose command reached its time limit
     source: Source
 
@@ -355,7 +355,7 @@ class EndedUnit(NamedTuple):
 
 
 class MachineFacts(NamedTuple):
-    """What one file has on ports, processes, firewalls, file systems, sbd disks, DRBD, services and collected nodes."""
+    """One file's data on ports, processes, firewalls, file systems, sbd disks, DRBD, services and collected nodes."""
 
     ports: tuple[ListeningPort, ...] = ()
     open_files: tuple[OpenFile, ...] = ()

@@ -48,7 +48,7 @@ COMPLETE, TIMED_OUT, CANCELLED, PENDING = "complete", "Timed Out", "Cancelled", 
 PROMOTED = ("Promoted", "Master")
 UNPROMOTED = ("Unpromoted", "Slave")
 RUNNING = ("Started", *PROMOTED, *UNPROMOTED)
-# How the state of a node begins while it is an active member.
+# Prefixes of the states of an active member.
 MEMBER = ("online", "standby", "maintenance")
 
 
@@ -65,7 +65,7 @@ class Source(NamedTuple):
 
 
 class Event(NamedTuple):
-    """A log line that a pattern row knows."""
+    """A log line that matched a pattern of the knowledge base."""
 
     time_us: int | None  # None: the line has no time that could be read
     writer: str | None  # node that wrote the log
@@ -84,7 +84,7 @@ class Event(NamedTuple):
     text: str  # the message, without time, host and program
     file: str
     line: int
-    pid: int | None = None  # of the writing process; that of an agent leads to its operation
+    pid: int | None = None  # of the logging process; links an agent's line to its operation
 
 
 class OperationRecord(NamedTuple):
@@ -129,7 +129,7 @@ class FailedOperation(NamedTuple):
 
 
 class LineFields(NamedTuple):
-    """The message of a line, and what stands before it."""
+    """The message of a log line, and the fields of its header."""
 
     message: str
     node: str | None = None
@@ -172,7 +172,7 @@ class ResourceState(NamedTuple):
 
     @property
     def runs(self) -> bool:
-        """Whether it runs, be it failed; crm_mon names the nodes on which a clone is stopped, too, and crm_resource no node."""
+        """Whether it is active, even if failed.  crm_mon also names nodes for stopped clones; crm_resource names none."""
         return self.role in RUNNING or (self.node is not None and self.role != "Stopped")
 
 
@@ -183,7 +183,7 @@ class FailCount(NamedTuple):
     node: str
     value: str  # "1", "INFINITY" (1000000 is INFINITY)
     threshold: str | None = None  # migration-threshold
-    last_failure: str | None = None  # as worded
+    last_failure: str | None = None  # as printed
 
     @property
     def ban_threshold(self) -> str | None:
@@ -198,14 +198,14 @@ class LastAction(NamedTuple):
     operation: str
     source: Source
     duration_ms: int = 0
-    is_dated_by_end: bool = False  # known of a unit, whose result changes from "pending" when it is done
+    is_dated_by_end: bool = False  # true for systemd units, whose result changes from "pending" at the end
 
 
 class Revision(NamedTuple):
     """What a CIB says of the last change of its configuration."""
 
     epoch: int  # grows with each change
-    written: str | None  # as worded, in the node's zone
+    written: str | None  # as printed, in the node's time zone
     node: str | None
     client: str | None
     user: str | None
@@ -251,12 +251,12 @@ class Snapshot:
     parameters: dict[str, dict[str, str]] = field(default_factory=dict)  # resource id -> instance attributes (CIB)
     properties: dict[str, str] = field(default_factory=dict)  # cluster properties (CIB)
     node_ids: dict[str, str] = field(default_factory=dict)  # node -> id (CIB)
-    # By resource and node, of all that the history of a CIB has; None: it was only probed.
+    # By resource and node, for each entry in a CIB's history; None: the resource was only probed.
     last_actions: dict[tuple[str, str], LastAction | None] = field(default_factory=dict)
     last_operation_us: int | None = None  # the time of the latest entry in its history (CIB)
     revision: Revision | None = None  # of a CIB that has its configuration
     tickets: tuple[TicketState, ...] = ()  # CIB
-    undecoded: list[Source] = field(default_factory=list)  # lines that no rule of the reader understood
+    undecoded: list[Source] = field(default_factory=list)  # lines that the parser did not understand
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
 
     @property
@@ -308,7 +308,7 @@ class InputFile:
     undecoded_count: int = 0  # all of them; `undecoded` keeps the first few
     skipped: str | None = None  # why it was not read, or not to its end
     gaps_us: list[tuple[int, int]] = field(default_factory=list)  # long times without a line, from and to
-    is_cut_off: bool = False  # it was read to its end, but that is not the end of what was written
+    is_cut_off: bool = False  # the file itself is truncated
 
     @property
     def is_whole(self) -> bool:
@@ -321,7 +321,7 @@ class InputFile:
         return self.format is not None and not self.format.startswith(_NOT_LOGS)
 
     def logs(self, begin_us: int | None, end_us: int | None = None) -> bool:
-        """Say whether the file has a log of the cluster that reaches an instant, or any up to `end_us`."""
+        """Say whether the file has a cluster log that covers `begin_us`, or any time from then to `end_us`."""
         if self.first_time_us is None or self.last_time_us is None or begin_us is None:
             return False
         has_log = self.is_log or "," in (self.format or "")  # "crm_mon-text, pacemaker-2": a status and a log
@@ -347,6 +347,6 @@ def looks_like_fence_device(resource: str) -> bool:
 
 
 def has_name(text: str, name: str, *, of_node: bool = False) -> bool:
-    """Say whether a text has a name, and not only a longer one: "db" is not in "db_backup".  A node's may have a domain."""
+    """Say whether `text` contains `name` as a whole word: "db" is not in "db_backup".  A node may have a domain."""
     domain = "" if of_node else r"|\.\w"
     return name in text and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-]{domain})", text) is not None

@@ -188,26 +188,26 @@ class Agent(NamedTuple):
 
 
 class Need(NamedTuple):
-    """A row of needs.txt: something that a resource uses, or the result of a test.  docs/bundle.md lists the kinds."""
+    """A row of needs.txt: a resource's requirement, or the result of testing one.  docs/bundle.md lists the kinds."""
 
     kind: str
-    resource: str  # "-": a result, which holds for the node
+    resource: str  # "-": a test result, which applies to the whole node
     thing: str
     source: Source
 
-    def word(self, place: int) -> str:
+    def word(self, index: int) -> str:
         """Return a word of `thing`; empty if it has fewer."""
-        words = self.thing.split(" ", place + 1)
-        return words[place] if place < len(words) else ""
+        words = self.thing.split(" ", index + 1)
+        return words[index] if index < len(words) else ""
 
-    def number(self, place: int) -> int:
-        """Return a word of `thing` as a number; 0 if it is none."""
-        word = self.word(place)[:20]
+    def number(self, index: int) -> int:
+        """Return a word of `thing` as a number; 0 if it is not a number."""
+        word = self.word(index)[:20]
         return int(word) if word.isdecimal() else 0
 
 
 class SystemFacts(NamedTuple):
-    """What one file, or all files of a node, have on these."""
+    """The system data in one file, or in all files of a node."""
 
     paths: tuple[PathStatus, ...] = ()
     accounts: tuple[Account, ...] = ()
@@ -224,7 +224,9 @@ class SystemFacts(NamedTuple):
     config_files: tuple[ConfigFile, ...] = ()
     folder_entries: tuple[FolderEntries, ...] = ()
     unit_settings: tuple[SystemSetting, ...] = ()  # "nginx.service Restart"
-    unit_properties: tuple[SystemSetting, ...] = ()  # named likewise; also the state, and none that is empty
+    unit_properties: tuple[
+        SystemSetting, ...
+    ] = ()  # named like `unit_settings`; includes the state, omits empty values
     unit_lines: tuple[UnitSetting, ...] = ()
     security_modes: tuple[SystemSetting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()

@@ -1,1 +1,1 @@
-"""Nodes: who left, who saw whom, and who was fenced."""
+"""The nodes: their membership, fencing, boots, networks and system set-up."""

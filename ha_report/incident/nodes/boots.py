@@ -33,7 +33,7 @@ class Boot(NamedTuple):
     previous_us: int = 0  # of the boot before it; 0: that is older than the files
     last_us: int | None = None  # of the last line before it
     tail: tuple[Evidence, ...] = ()  # the last lines before it, if one log has both
-    until_us: int = 0  # until when the machine is known to have run on
+    until_us: int = 0  # until when the machine is known to have stayed up
 
 
 @per_incident
@@ -48,8 +48,8 @@ def boots_by_node(incident: Incident) -> dict[str, list[Boot]]:
 def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
     """Return the first boot of a node from a time on."""
     boots = boots_by_node(incident).get(node, [])
-    place = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
-    return boots[place] if place < len(boots) else None
+    index = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
+    return boots[index] if index < len(boots) else None
 
 
 @per_incident
@@ -58,26 +58,26 @@ def without_pacemaker_since(incident: Incident, node: str) -> float:
     if not (boots := boots_by_node(incident).get(node)):
         return inf
     boot_us = boots[-1].time_us - ROUNDING
-    own = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
-    programs = {event.program for event in between(own, boot_us, END_OF_TIME)}
-    return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in own) else inf
+    node_events = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
+    programs = {event.program for event in between(node_events, boot_us, END_OF_TIME)}
+    return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in node_events) else inf
 
 
 def _boots(incident: Incident, node: str) -> list[Boot]:
     listed = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
     starts = sorted(_starts(incident, node, listed), key=lambda start: start.time_us)
     boots: list[Boot] = []
-    for same in in_runs(starts, _is_same_boot):
+    for reports in in_runs(starts, _is_same_boot):
         previous_us = boots[-1].time_us if boots else 0
-        read = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in same]
-        boot = max(read, key=lambda each: (bool(each.tail), each.kernel is not None))
+        with_tails = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in reports]
+        boot = max(with_tails, key=lambda report: (bool(report.tail), report.kernel is not None))
         boot = boot._replace(
-            kernel=next((each.kernel for each in same if each.kernel), None),
-            last_us=boot.last_us or max(each.last_us or 0 for each in same) or None,
+            kernel=next((report.kernel for report in reports if report.kernel), None),
+            last_us=boot.last_us or max(report.last_us or 0 for report in reports) or None,
         )
         if boots:
             boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
-        boots.append(boot._replace(until_us=_last_sign_us(incident, node)))
+        boots.append(boot._replace(until_us=_last_seen_up_us(incident, node)))
     return boots
 
 
@@ -100,24 +100,25 @@ def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator
 def _has_wrong_clock(incident: Incident, mark: Event) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
     events = written_by(incident, mark.writer or "")
-    place = bisect_left(events, (mark.time_us or 0) + ROUNDING, key=time_or_end)
-    return any(each.file == mark.file and each.line < mark.line for each in events[place : place + _TAIL])
+    index = bisect_left(events, (mark.time_us or 0) + ROUNDING, key=time_or_end)
+    return any(event.file == mark.file and event.line < mark.line for event in events[index : index + _TAIL])
 
 
 def _is_same_boot(same: list[Boot], start: Boot) -> bool:
-    in_file = [each for each in same if each.source.file == start.source.file]
-    reach_us = SAME_BOOT if not in_file else KERNEL_REPLAYED if start.kernel else 0
-    return start.time_us - (in_file or same)[0].time_us <= reach_us
+    in_file = [boot for boot in same if boot.source.file == start.source.file]
+    if not in_file:
+        return start.time_us - same[0].time_us <= SAME_BOOT
+    return start.time_us - in_file[0].time_us <= (KERNEL_REPLAYED if start.kernel else 0)
 
 
 def _with_tail(incident: Incident, boot: Boot) -> Boot:
-    """Return a boot with the lines of its machine that stand before it in its log."""
+    """Add to a boot the lines of its machine that precede it in the log."""
     file, line = boot.source
     if not incident.quotes.length(file):
         return boot
     *lines, first = incident.quotes.stretch(file, max(line - _TAIL, 1), line) or [Evidence(file, line, "")]
     host, booted_s = incident.fields_of(first.text).node, clock_of(first.text)
-    lines = [each for each in lines if clock_of(each.text) is not None and incident.fields_of(each.text).node == host]
+    lines = [row for row in lines if clock_of(row.text) is not None and incident.fields_of(row.text).node == host]
     while lines and booted_s is not None:
         silence_s = (booted_s - (clock_of(lines[-1].text) or 0)) % DAY_S
         if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
@@ -133,9 +134,9 @@ def _day(line: Evidence) -> str:
 
 
 @per_incident
-def _last_sign_us(incident: Incident, node: str) -> int:
-    """Return until when the files show a machine to be up; a collector that found its cluster stopped came last."""
-    own = [file for file in incident.inputs if file.node == node]
-    if any(file.marks_stopped_cluster for file in own):
+def _last_seen_up_us(incident: Incident, node: str) -> int:
+    """Return until when the machine is known to be up: to the end, if a collector found its cluster stopped."""
+    node_files = [file for file in incident.inputs if file.node == node]
+    if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
-    return max((file.last_time_us or 0 for file in own if incident.quotes.length(file.path)), default=0)
+    return max((file.last_time_us or 0 for file in node_files if incident.quotes.length(file.path)), default=0)

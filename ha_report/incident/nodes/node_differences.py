@@ -1,4 +1,4 @@
-"""What should be the same on all nodes, and is not: packages, paths, accounts, names, routes and settings."""
+"""Finds differences between nodes that should be identical: packages, paths, accounts, names, routes and settings."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
@@ -16,16 +16,16 @@ from ha_report.translation import Phrase
 MISSING = Phrase("missing")
 _PRESENT = Phrase("present")
 _CHECKSUM_SHOWN = 8  # digits
-# Each node has its own value, or the value only counts what happens.
-_OWN_SYSCTLS = when_used(
+# Sysctls that are node-specific or mere counters.
+_PER_NODE_SYSCTLS = when_used(
     r"kernel\.(?:hostname|domainname|random\.|ns_last_pid|pty\.nr|sched_domain|perf_event_max_sample_rate)"
     r"|fs\.(?:\w+-(?:nr|state)|quota\.)|.*(?:_count|_key|_secret)$"
 )
-_OF_CONTAINERS = ("veth", "vnet", "tap", "tun", "docker", "virbr", "cni", "br-")  # interfaces that come and go
+_VIRTUAL_INTERFACES = ("veth", "vnet", "tap", "tun", "docker", "virbr", "cni", "br-")  # interfaces that come and go
 
 
 class NodeValue(NamedTuple):
-    """What one node has."""
+    """The value on one node."""
 
     node: str
     text: str  # MISSING if it has no such thing
@@ -87,7 +87,7 @@ def _table(node: str, rows: _Rows) -> dict[str, NodeValue]:
 
 
 def _compared(kind: str, tables: Mapping[str, Mapping[str, NodeValue]], *, is_whole: bool) -> Iterator[NodeDifference]:
-    """Yield the names whose values differ; only in a whole list does a missing row count."""
+    """Yield the names whose values differ.  A missing name counts only if the tables are complete (`is_whole`)."""
     for name in sorted({name for table in tables.values() for name in table}):
         values = tuple(
             table.get(name) or NodeValue(node, MISSING, None)
@@ -140,18 +140,18 @@ def _routes(incident: Incident, node: str) -> _Rows:
 def _interfaces(incident: Incident, node: str) -> _Rows:
     network = network_at(incident, node, None)
     for interface in network.interfaces if network and network.is_whole else ():
-        if not interface.name.startswith(_OF_CONTAINERS) and ":" not in interface.name:
+        if not interface.name.startswith(_VIRTUAL_INTERFACES) and ":" not in interface.name:
             state = "DOWN" if interface.up is False else "NO-CARRIER" if interface.carrier is False else "UP"
             text = f"{state} mtu {interface.mtu}" if interface.mtu else state
             yield bare_name(interface.name), text, interface.source
 
 
 def _sysctls(incident: Incident, node: str) -> _Rows:
-    return (row for row in system_of(incident, node).sysctls if not _OWN_SYSCTLS.match(row.name))
+    return (row for row in system_of(incident, node).sysctls if not _PER_NODE_SYSCTLS.match(row.name))
 
 
 def _fstab(incident: Incident, node: str) -> _Rows:
-    """Yield no devices: each node has its own disks."""
+    """Return the fstab entries without their devices, as each node has its own disks."""
     return (
         (row.directory, f"{row.type} {','.join(row.options)}", row.source) for row in system_of(incident, node).fstab
     )
@@ -164,7 +164,7 @@ def _system(incident: Incident, node: str) -> _Rows:
             yield from ((name, *version) for name, version in versions.items() if version)
 
 
-# In the order of the table; with each, whether it lists all things of its kind that a node has.
+# In the order of the report's table.  The flag says whether the reader lists every item of its kind on a node.
 _READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
     "path": (_paths, False),
     "content": (_contents, False),

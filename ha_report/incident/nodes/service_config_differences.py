@@ -1,4 +1,4 @@
-"""The text of the services' configurations, in any syntax, and the lines in which two nodes differ."""
+"""Compares the configuration files of services between two nodes, line by line and in any syntax."""
 
 import re
 from collections import Counter
@@ -19,7 +19,7 @@ _TOKEN = when_used(r"[\w.-]+")
 
 
 class LineDifference(NamedTuple):
-    """A setting that two nodes have with other values, or that only one of them has."""
+    """A setting whose value differs between two nodes, or that only one of them has."""
 
     path: str
     own: ConfigLine | None
@@ -36,16 +36,19 @@ def config_files(incident: Incident, node: str) -> dict[str, ConfigFile]:
 def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDifference, ...]:
     """Return the differences of the files that were gathered whole on both nodes; `own` is the line of `node`.
 
-    Comments, spacing and order do not count, nor does it if each node has its own name or address in a line.
+    Comments, spacing and order are ignored, and so is each node's own name or address.
     """
-    theirs = config_files(incident, peer)
+    peer_files = config_files(incident, peer)
     found: list[LineDifference] = []
     for path, file in config_files(incident, node).items():
-        if path in theirs and file.is_whole and theirs[path].is_whole:
-            own, other = _neutral(incident, node, file), _neutral(incident, peer, theirs[path])
-            if not are_comparable([*own.values(), *other.values()]):
-                own, other = _without_numbers(own), _without_numbers(other)
-            found += _paired(path, _surplus(own, other), _surplus(other, own))
+        if path in peer_files and file.is_whole and peer_files[path].is_whole:
+            node_lines, peer_lines = (
+                _normalised_lines(incident, node, file),
+                _normalised_lines(incident, peer, peer_files[path]),
+            )
+            if not are_comparable([*node_lines.values(), *peer_lines.values()]):
+                node_lines, peer_lines = _without_mask_numbers(node_lines), _without_mask_numbers(peer_lines)
+            found += _paired(path, _unmatched_lines(node_lines, peer_lines), _unmatched_lines(peer_lines, node_lines))
     return tuple(found)
 
 
@@ -54,35 +57,37 @@ def key_of(line: ConfigLine) -> str:
     return _KEY.match(line.text)[0]  # type: ignore[index]  # it also matches nothing
 
 
-def _neutral(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
+def _normalised_lines(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
     """Return the text of each line without the node's own name and addresses."""
-    network, moving = network_at(incident, node, None), {address for _, address in addresses(incident)}
+    network, virtual_ips = network_at(incident, node, None), {address for _, address in addresses(incident)}
     own_name = re.compile(rf"(?<![A-Za-z0-9]){re.escape(node.partition('.')[0])}(?![A-Za-z0-9])(?:\..*)?")
 
-    def neutral(word: str) -> str:
+    def normalised(word: str) -> str:
         is_address = word[0].isdigit() and "." in word and not word.startswith("127.")
         return (
-            "\0" if is_address and word not in moving and network and network.holds(word) else own_name.sub("\0", word)
+            "\0"
+            if is_address and word not in virtual_ips and network and network.holds(word)
+            else own_name.sub("\0", word)
         )
 
-    return {line: _TOKEN.sub(lambda word: neutral(word[0]), line.text) for line in file.lines}
+    return {line: _TOKEN.sub(lambda word: normalised(word[0]), line.text) for line in file.lines}
 
 
-def _without_numbers(texts: dict[ConfigLine, str]) -> dict[ConfigLine, str]:
-    """Return lines whose masks were numbered by different runs with all masks alike: whether they differ is unknown."""
+def _without_mask_numbers(texts: dict[ConfigLine, str]) -> dict[ConfigLine, str]:
+    """Remove the numbers from masked values: masks that different runs numbered cannot be compared."""
     return {line._replace(text=without_numbers(line.text)): without_numbers(text) for line, text in texts.items()}
 
 
-def _surplus(own: dict[ConfigLine, str], other: dict[ConfigLine, str]) -> list[ConfigLine]:
-    """Return the lines for which the other file has no equal, as it stands or in its neutral form."""
-    texts = {line.text for line in own}
-    unequal = _beyond({line: line.text for line in own}, Counter(line.text for line in other))
-    unmatched = Counter(neutral for line, neutral in other.items() if line.text not in texts)
-    return _beyond({line: own[line] for line in unequal}, unmatched)
+def _unmatched_lines(lines: dict[ConfigLine, str], other_lines: dict[ConfigLine, str]) -> list[ConfigLine]:
+    """Return the lines that the other file lacks, both literally and after normalisation."""
+    texts = {line.text for line in lines}
+    unequal = _subtract_texts({line: line.text for line in lines}, Counter(line.text for line in other_lines))
+    unmatched = Counter(normalised for line, normalised in other_lines.items() if line.text not in texts)
+    return _subtract_texts({line: lines[line] for line in unequal}, unmatched)
 
 
-def _beyond(texts: dict[ConfigLine, str], available: Counter[str]) -> list[ConfigLine]:
-    """Return the lines that are left when each has used up one of the `available` texts."""
+def _subtract_texts(texts: dict[ConfigLine, str], available: Counter[str]) -> list[ConfigLine]:
+    """Return the lines that do not match an `available` text; each text matches only once."""
     remaining = []
     for line, text in texts.items():
         available[text] -= 1
@@ -91,10 +96,12 @@ def _beyond(texts: dict[ConfigLine, str], available: Counter[str]) -> list[Confi
     return remaining
 
 
-def _paired(path: str, own: list[ConfigLine], other: list[ConfigLine]) -> Iterator[LineDifference]:
-    """Yield the lines that set the same thing together."""
-    waiting = grouped(reversed(other), key_of)
-    for line in own:
-        alike = waiting.get(key_of(line))
-        yield LineDifference(path, line, alike.pop() if alike else None)
-    yield from (LineDifference(path, None, line) for line in sorted(each for rest in waiting.values() for each in rest))
+def _paired(path: str, node_lines: list[ConfigLine], peer_lines: list[ConfigLine]) -> Iterator[LineDifference]:
+    """Yield the differences, pairing the lines that have the same key."""
+    unpaired = grouped(reversed(peer_lines), key_of)
+    for line in node_lines:
+        same_key = unpaired.get(key_of(line))
+        yield LineDifference(path, line, same_key.pop() if same_key else None)
+    yield from (
+        LineDifference(path, None, line) for line in sorted(left for rest in unpaired.values() for left in rest)
+    )

@@ -1,4 +1,4 @@
-"""What an agent logged while its operation ran, at any level: the lines before the result that name the resource."""
+"""Finds the lines that an agent logged, at any level, while its operation ran."""
 
 import re
 
@@ -8,13 +8,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.incident.tolerances import UNKNOWN_TIMEOUT
 
-_LINES_BEFORE = 400  # of the result, in which the agent's lines are looked for
+_LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
 _LEVEL = when_used(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _BEGAN = ("operation-started", "operation-requested")
 
 
 def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) -> int | None:
-    """Return when the run that ended at `end_us` was begun, as the executor or the controller reports it."""
+    """Return when the run that ended at `end_us` began, according to the executor or the controller."""
     begun = [
         event.time_us
         for event in between(events_of(incident, *_BEGAN), end_us - UNKNOWN_TIMEOUT, end_us)

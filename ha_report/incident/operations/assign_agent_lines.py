@@ -1,8 +1,8 @@
 """Finds the operation to which each line of an agent belongs.
 
 An agent logs with its own pid.  The executor logs the same pid when it starts the agent ("rsc:r_ip start[4] (pid 212)") or
-when the agent ends ("r_ip start (call 6, PID 158) exited").  cluster-glue up to 1.0.8 logs no pid: there the operation
-counts that was started last for a resource of that agent.  From resource-agents 3.9.6 on the line names its resource:
+when the agent ends ("r_ip start (call 6, PID 158) exited").  cluster-glue up to 1.0.8 logs no pid: there we take the
+operation that was started last for a resource of that agent.  From resource-agents 3.9.6 on the line names its resource:
 "IPaddr2(r_ip)[158]".
 """
 
@@ -13,16 +13,16 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import LONGEST_OPERATION
 
-_NAMING_PIDS = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
+_KINDS_WITH_PID = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
 _Runs = dict[tuple[str | None, str | None], list[Event]]  # the executor's lines, by node and by pid or agent
 
 
 def attributed(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
-    """Return the events; those of agents with resource, operation and call, if these can be found.
+    """Return the events, with resource, operation and call added to agents' errors where they can be found.
 
     `agents` gives the agent of a resource, such as "ocf:heartbeat:IPaddr2".
     """
-    runs = [event for event in events if event.kind in _NAMING_PIDS and event.time_us is not None and event.resource]
+    runs = [event for event in events if event.kind in _KINDS_WITH_PID and event.time_us is not None and event.resource]
     runs.sort(key=time_or_end)
     started = (run for run in runs if run.kind == "operation-started" and run.resource in agents)
     by_pid = grouped(runs, lambda run: (run.node, run.value))
@@ -35,11 +35,11 @@ def attributed(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event
 
 def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
     time_us = event.time_us or 0
-    reach = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
-    of_pid = between(by_pid.get((event.node, str(event.pid)), []), *reach)  # it is named at the start or at the end
-    run = min(of_pid, key=lambda run: abs((run.time_us or 0) - time_us), default=None)
+    window = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
+    same_pid = between(by_pid.get((event.node, str(event.pid)), []), *window)  # it is named at the start or at the end
+    run = min(same_pid, key=lambda run: abs((run.time_us or 0) - time_us), default=None)
     if run is None and event.resource is None:
-        run = _started_last(between(by_agent.get((event.node, event.program), []), *reach), event)
+        run = _started_last(between(by_agent.get((event.node, event.program), []), *window), event)
     if run is None or event.resource not in (None, run.resource):
         return event
     return event._replace(

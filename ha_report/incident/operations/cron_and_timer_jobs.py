@@ -1,4 +1,4 @@
-"""The jobs of cron and of timers that began just before a monitor failed."""
+"""Finds the cron jobs and systemd timers that started just before a monitor failed."""
 
 import posixpath
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from ha_report.incident.tolerances import CLOCKS, JOB_TO_MONITOR, ZONE_STEP
 from ha_report.incident.troubles import from_failures
 from ha_report.times import SECOND, microseconds
 
-_MOST_DEATHS, _MOST_JOB_LINES, _MOST_STRETCHES = 5, 5000, 20
+_MAX_FAILURES, _MAX_JOB_LINES, _MAX_RANGES = 5, 5000, 20
 _LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
 _CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
 _TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
@@ -30,31 +30,31 @@ class ScheduledJob(NamedTuple):
 
 
 def is_recurring_monitor(failure: Failure) -> bool:
-    """Say whether a failure is that of a service which had been running."""
+    """Say whether a recurring monitor failed, which means that the service had been running."""
     return failure.operation == "monitor" and not failure.is_probe
 
 
 @per_incident
 def jobs_before(incident: Incident, failure: Failure) -> list[list[ScheduledJob]]:
-    """Return, for each of the first times that a monitor failed, the jobs that began since its run before."""
-    deaths = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MOST_DEATHS]
+    """For each of the monitor's first failures, return the jobs that started since its previous run."""
+    failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
     lines = _job_lines(incident, failure)
-    return [list(_jobs(incident, failure, lines, time_us)) if lines else [] for time_us in deaths]
+    return [list(_jobs(incident, failure, lines, time_us)) if lines else [] for time_us in failure_times]
 
 
 def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: int) -> Iterator[ScheduledJob]:
     interval_s = (failure.first.interval_ms or 10_000) // 1000
-    reach_s = min(interval_s + CLOCKS // SECOND, JOB_TO_MONITOR // SECOND)
-    clocks_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _zones_s(incident, failure)]
+    look_back_s = min(interval_s + CLOCKS // SECOND, JOB_TO_MONITOR // SECOND)
+    times_of_day_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _utc_offsets_s(incident, failure)]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
     for line in lines:
-        written, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
-        if not (written and found and written.day in days):
+        stamp, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
+        if not (stamp and found and stamp.day in days):
             continue
         ahead_s = [
-            (each - written.second) % DAY_S
-            for each in clocks_s
-            if written.is_near(PartialTimestamp(each, None), reach_s, 0)
+            (failed_s - stamp.second) % DAY_S
+            for failed_s in times_of_day_s
+            if stamp.is_near(PartialTimestamp(failed_s, None), look_back_s, 0)
         ]
         if ahead_s:
             yield ScheduledJob(
@@ -62,31 +62,31 @@ def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: 
             )
 
 
-def _zones_s(incident: Incident, failure: Failure) -> set[int]:
-    """Return by how much the clocks in the logs of a failure may be ahead of UTC."""
+def _utc_offsets_s(incident: Incident, failure: Failure) -> set[int]:
+    """Return the possible UTC offsets of the logs of a failure."""
     trouble, step_s = from_failures.of_failure(incident, failure), ZONE_STEP // SECOND
     ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
     return {0, *(round(seconds / step_s) * step_s for seconds in ahead)}
 
 
 def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
-    """Return the lines on jobs: those of cron around its first runs and at the end of a system log, and all of jobs.txt."""
-    firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MOST_DEATHS])  # line by file
+    """Return the lines about jobs: around the first failures, at the end of the system logs, and in jobs.txt."""
+    firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MAX_FAILURES])  # line by file
     places = (place for first in firsts for place in first.items())
     has_timers = bool(_units_of_timers(incident, failure.node or ""))
-    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in places]
+    ranges = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in places]
     for file in incident.inputs:
         is_list = file.format == "system-jobs"
         if file.node == failure.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
-            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list or has_timers))
-    lines = (line for stretch in stretches[-_MOST_STRETCHES:] for line in _job_lines_in(incident, *stretch))
+            ranges.append((file.path, file.lines - _MAX_JOB_LINES, file.lines, is_list or has_timers))
+    lines = (line for line_range in ranges[-_MAX_RANGES:] for line in _job_lines_in(incident, *line_range))
     lists = {file.path for file in incident.inputs if file.format == "system-jobs"}
-    own = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
-    return [line for line in own if line.file in lists or _is_scheduled(incident, failure.node or "", line)]
+    node_lines = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
+    return [line for line in node_lines if line.file in lists or _is_scheduled(incident, failure.node or "", line)]
 
 
 def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
-    """Say whether a line of a system log is on a job of cron or of a timer."""
+    """Say whether a system log line reports a cron job or a timer's unit."""
     if " CMD (" in line.text:
         return True
     message = with_unit_name(incident, node, incident.fields_of(line.text).message.strip())
@@ -97,13 +97,13 @@ def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
 def _units_of_timers(incident: Incident, node: str) -> set[str]:
     """Return the units in the list of timers that sos saves; jobs.txt has their runs itself."""
     lists = (file for file in incident.inputs if file.node == node and "list-timers" in file.path)
-    lines = (line for file in lists for line in incident.quotes.stretch(file.path, 1, _MOST_JOB_LINES))
+    lines = (line for file in lists for line in incident.quotes.stretch(file.path, 1, _MAX_JOB_LINES))
     return {word for line in lines for word in line.text.split() if word.endswith(".service")}
 
 
 @per_incident  # all failures on a node share the end of its log
 def _job_lines_in(incident: Incident, file: str, first: int, last: int, with_units: bool) -> list[Evidence]:
-    if last > _MOST_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
+    if last > _MAX_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
         return []
     lines = incident.quotes.stretch(file, max(first, 1), last)
     return [line for line in lines if " CMD (" in line.text or (with_units and ": Starting " in line.text)]

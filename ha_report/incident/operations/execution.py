@@ -32,7 +32,7 @@ from ha_report.times import SECOND
 # The most reliable reporter of each field comes first: the one that ran the operation.
 RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
 SNAPSHOTS = {"cib", "crm_mon"}
-_Place = tuple[str | None, str]  # node, and resource without instance number
+_NodeAndResource = tuple[str | None, str]  # node, and resource without instance number
 _ORDER = attrgetter("order")
 
 
@@ -88,8 +88,8 @@ class Execution:
             first, last = self._spans.get(reporter, (time_us, time_us))
             self._spans[reporter] = min(first, time_us), max(last, time_us)
 
-    def takes(self, record: OperationRecord) -> bool:
-        """Say whether `record` can be of this execution: the same instance, and no field that contradicts."""
+    def is_compatible(self, record: OperationRecord) -> bool:
+        """Say whether `record` can belong to this execution: it has the same instance, and no conflicting field."""
         return self._is_same_instance(record) and self._agrees(record)
 
     def _is_same_instance(self, record: OperationRecord) -> bool:
@@ -109,8 +109,8 @@ class Execution:
         first, last = self._spans[reporter]  # a reporter of two failures gives each its own time
         return last - ROUNDING <= record.time_us <= first + ROUNDING
 
-    def reaches(self, record: OperationRecord, distance_us: int) -> bool:
-        """Say whether `record` can be of this execution though its time is `distance_us` from that of another record."""
+    def is_close_enough(self, record: OperationRecord, distance_us: int) -> bool:
+        """Say whether `record` can belong to this execution if it is `distance_us` away from one of its records."""
         return distance_us <= self._tolerance(record) or self._is_other_zone(record, distance_us)
 
     def _tolerance(self, record: OperationRecord) -> int:
@@ -140,23 +140,23 @@ def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
 class RecoveryTimes(NamedTuple):
     """The times of successful starts and of planned recoveries, in order."""
 
-    starts: Mapping[_Place, list[int]] = {}
-    recoveries: Mapping[_Place, list[int]] = {}
+    starts: Mapping[_NodeAndResource, list[int]] = {}
+    recoveries: Mapping[_NodeAndResource, list[int]] = {}
 
     def failed_again(self, record: OperationRecord, failed_us: int | None) -> bool:
         """Say whether a scheduler's `record` means a new failure, and not the known one at `failed_us`."""
         if record.time_us is None or failed_us is None:
             return False
-        place = record.node, base_name(record.resource)
+        key = record.node, base_name(record.resource)
         # A log without fractions of a second can be one second off.
-        started = any_between(self.starts.get(place, []), failed_us, record.time_us - SECOND - 1)
-        return started and any_between(self.recoveries.get(place, []), record.time_us - SECOND, record.time_us + SECOND)
+        started = any_between(self.starts.get(key, []), failed_us, record.time_us - SECOND - 1)
+        return started and any_between(self.recoveries.get(key, []), record.time_us - SECOND, record.time_us + SECOND)
 
 
 def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
     """Collect the successful starts and the planned recoveries from `events`, which are in order of time."""
-    starts: dict[_Place, list[int]] = defaultdict(list)
-    recoveries: dict[_Place, list[int]] = defaultdict(list)
+    starts: dict[_NodeAndResource, list[int]] = defaultdict(list)
+    recoveries: dict[_NodeAndResource, list[int]] = defaultdict(list)
     for event in events:
         if event.resource is None or event.time_us is None:
             continue
@@ -170,17 +170,17 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
 
 def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> list[Execution]:
     """Sort the records of one node, resource and operation into executions."""
-    reach_us, reach_with_call_us = _reaches(records)
+    max_distance_us, max_distance_with_call_us = _max_distances(records)
     executions: list[Execution] = []  # in their `order`
-    by_time = _ByTime(reach_us)
-    by_call: dict[int, _ByTime] = defaultdict(lambda: _ByTime(reach_with_call_us))
-    for record in sorted(records, key=_turn):
+    by_time = _ByTime(max_distance_us)
+    by_call: dict[int, _ByTime] = defaultdict(lambda: _ByTime(max_distance_with_call_us))
+    for record in sorted(records, key=_merge_order):
         if record.reported_by == "agent" or (record.call is None and record.moment != "reported"):
             execution = by_time.nearest(record)
         elif record.call is not None:
             execution = by_call[record.call].nearest(record)
         else:
-            execution = _repeated(executions, record, recoveries)
+            execution = _repeated_execution(executions, record, recoveries)
         if execution is not None:
             del executions[bisect_left(executions, execution.order, key=_ORDER)]
         elif record.reported_by == "agent":
@@ -194,35 +194,37 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
     return sorted(executions, key=attrgetter("number"))
 
 
-def _turn(record: OperationRecord) -> tuple[object, ...]:
+def _merge_order(record: OperationRecord) -> tuple[object, ...]:
     """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
     is_later = record.call is None or record.reported_by == "agent"
     return is_later, RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
 
 
-def _repeated(executions: list[Execution], record: OperationRecord, recoveries: RecoveryTimes) -> Execution | None:
+def _repeated_execution(
+    executions: list[Execution], record: OperationRecord, recoveries: RecoveryTimes
+) -> Execution | None:
     """Return the failure that a scheduler's line repeats, as it does with the last one at each transition."""
     end = bisect_right(executions, ((record.time_us or END_OF_TIME) + LOG_LAG, 0), key=_ORDER)
-    latest = _first_that_takes(record, map(executions.__getitem__, reversed(range(end))))
+    latest = _first_compatible(record, map(executions.__getitem__, reversed(range(end))))
     return None if latest is None or recoveries.failed_again(record, latest.time_us) else latest
 
 
-def _reaches(records: list[OperationRecord]) -> tuple[int, int]:
+def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
     """Return the longest time between two records of one execution: for any records, and for those with a call."""
     duration_ms = max((record.exec_ms or 0 for record in records), default=0)
     timed_out = any(record.status == TIMED_OUT for record in records)
-    reach_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT if timed_out else 0)
+    max_distance_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT if timed_out else 0)
     if len({record.moment for record in records}) == 1:
-        reach_us = LOG_LAG
+        max_distance_us = LOG_LAG
     kinds = {record.reported_by in SNAPSHOTS for record in records if record.call is not None}
-    return reach_us, max(reach_us, ZONES) if len(kinds) > 1 else reach_us
+    return max_distance_us, max(max_distance_us, ZONES) if len(kinds) > 1 else max_distance_us
 
 
 class _ByTime:
-    """Executions, found by the times of all their records."""
+    """An index of executions by the times of their records."""
 
-    def __init__(self, reach_us: int) -> None:
-        self._reach_us = reach_us  # records of one execution are never farther apart
+    def __init__(self, max_distance_us: int) -> None:
+        self._max_distance_us = max_distance_us  # records of one execution are never farther apart
         self._times: list[int] = []  # of the records, in order, each once
         self._numbers: dict[int, list[int]] = {}  # time -> the executions with a record at that time, in order
         self._executions: dict[int, Execution] = {}
@@ -242,22 +244,22 @@ class _ByTime:
     def nearest(self, record: OperationRecord) -> Execution | None:
         """Return the nearest execution that `record` can belong to; one without times if no other fits."""
         if record.time_us is None:
-            return _first_that_takes(record, self._executions.values())
-        for distance, number in self._outwards(record.time_us):
+            return _first_compatible(record, self._executions.values())
+        for distance, number in self._nearest_first(record.time_us):
             execution = self._executions[number]
-            if execution.reaches(record, distance) and execution.takes(record):
+            if execution.is_close_enough(record, distance) and execution.is_compatible(record):
                 return execution
-        return _first_that_takes(record, self._untimed.values())
+        return _first_compatible(record, self._untimed.values())
 
-    def _outwards(self, time_us: int) -> Iterator[tuple[int, int]]:
+    def _nearest_first(self, time_us: int) -> Iterator[tuple[int, int]]:
         """Yield distance and number of the executions within reach, each once: the nearest first, then the first found."""
         after = bisect_left(self._times, time_us)
         before, seen = after - 1, set[int]()
         while True:
-            to_before = time_us - self._times[before] if before >= 0 else self._reach_us + 1
-            to_after = self._times[after] - time_us if after < len(self._times) else self._reach_us + 1
+            to_before = time_us - self._times[before] if before >= 0 else self._max_distance_us + 1
+            to_after = self._times[after] - time_us if after < len(self._times) else self._max_distance_us + 1
             distance = min(to_before, to_after)
-            if distance > self._reach_us:
+            if distance > self._max_distance_us:
                 return
             before, after = before - (to_before == distance), after + (to_after == distance)
             for number in sorted(
@@ -268,5 +270,5 @@ class _ByTime:
                     yield distance, number
 
 
-def _first_that_takes(record: OperationRecord, executions: Iterable[Execution]) -> Execution | None:
-    return next((execution for execution in executions if execution.takes(record)), None)
+def _first_compatible(record: OperationRecord, executions: Iterable[Execution]) -> Execution | None:
+    return next((execution for execution in executions if execution.is_compatible(record)), None)

@@ -1,4 +1,4 @@
-"""Words for a failure in titles and sentences: what failed, the agent's reason, and its return code."""
+"""Phrases that describe a failure: what failed, the agent's reason, and its return code."""
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
@@ -30,13 +30,13 @@ _CAUSE = when_used(
     r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
     r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
 )
-# What an agent gives as its reason where it only knows that the service failed.
+# Exit reasons that only say that the service failed.
 _RESTATING = when_used(
     r"^(?:\S+ ){0,4}?(?:[Ff]ailed to (?:start|stop|launch)|(?:start|stop) (?:of \S+ )?failed|could not be (?:started|stopped)|did not (?:start|stop))\W*$"
 )
-_WORD = when_used(r"[^\W\d_]{2}")  # numbers and signs alone are no reason
-_EMPTY = ("[findif] failed", "environment is invalid, resource considered stopped")
-_OF_TIMEOUT = when_used("did not complete within|Investigate reason for timeout")
+_WORD = when_used(r"[^\W\d_]{2}")  # numbers and punctuation alone are not a reason
+_UNINFORMATIVE = ("[findif] failed", "environment is invalid, resource considered stopped")
+_TIMEOUT_REASON = when_used("did not complete within|Investigate reason for timeout")
 
 
 def attempted(failure: Failure) -> str:
@@ -57,10 +57,10 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
     """
     lines = lines_of_agent(incident, failure)
     is_state = failure.reason in ("failed", "inactive")  # the state of a unit, which the executor gives as the reason
-    if failure.reason and not (is_state or _is_empty(failure.reason)):
+    if failure.reason and not (is_state or _is_uninformative(failure.reason)):
         errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
-        telling = [message for message in errors if not _RESTATING.search(message)]
-        better = _clearest(telling) if _RESTATING.search(failure.reason) else None
+        informative = [message for message in errors if not _RESTATING.search(message)]
+        better = _clearest(informative) if _RESTATING.search(failure.reason) else None
         return (shortened(better) if better else failure.reason).rstrip(".")
     logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
     printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
@@ -70,7 +70,7 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
 
 def _clearest(messages: list[str]) -> str | None:
     """Return the first message that names a cause, else the clearest that is not empty."""
-    useful = [without_traceback(line) for text in messages for line in grave_lines(text) if not _is_empty(line)]
+    useful = [without_traceback(line) for text in messages for line in grave_lines(text) if not _is_uninformative(line)]
     return next((message for message in useful if names_cause(message)), clearest_message(useful))
 
 
@@ -79,9 +79,9 @@ def names_cause(text: str) -> bool:
     return _CAUSE.search(text) is not None
 
 
-def _is_empty(text: str) -> bool:
+def _is_uninformative(text: str) -> bool:
     """Say whether a reason only repeats that the operation failed, as the executor's reason for a timeout does."""
-    return text in _EMPTY or _OF_TIMEOUT.search(text) is not None or _WORD.search(text) is None
+    return text in _UNINFORMATIVE or _TIMEOUT_REASON.search(text) is not None or _WORD.search(text) is None
 
 
 def answer_text(failure: Failure) -> str:

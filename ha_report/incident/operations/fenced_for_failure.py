@@ -29,18 +29,18 @@ def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
 def _decisions(incident: Incident) -> dict[Failure | None, list[Event]]:
     """Return the decisions to fence by the failure that each names, in order of time."""
     return grouped(
-        events_of(incident, "fencing-scheduled", "fencing-planned"), lambda each: blamed_failure(incident, each)
+        events_of(incident, "fencing-scheduled", "fencing-planned"), lambda decision: blamed_failure(incident, decision)
     )
 
 
 @per_incident
 def _failed_runs(incident: Incident, node: str | None, resource: str | None) -> list[tuple[int, Failure]]:
-    """Return each time at which a resource, or with None any, failed on a node.
+    """Return each time that `resource` (None: any resource) failed on a node.
 
-    Of those at one time, the one to blame is last: a stop, else the failure that began first.
+    Among simultaneous failures, the one to blame sorts last: a stop, or else the failure that began first.
     """
-    named = failures(incident) if resource is None else failures_at(incident, resource, node)
-    timed = (failure for failure in reversed(named) if failure.node == node and failure.time_us is not None)
+    candidates = failures(incident) if resource is None else failures_at(incident, resource, node)
+    timed = (failure for failure in reversed(candidates) if failure.node == node and failure.time_us is not None)
     runs = ((microseconds(run.time), failure) for failure in timed for run in failure.operations if run.time)
     return sorted(runs, key=lambda run: (run[0], run[1].operation == "stop"))
 
@@ -51,6 +51,6 @@ def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
-    named = _failed_runs(incident, decision.node, name)
-    before = bisect_right(named, time_us + SECOND, key=itemgetter(0))
-    return named[before - 1][1] if before else None
+    candidates = _failed_runs(incident, decision.node, name)
+    before = bisect_right(candidates, time_us + SECOND, key=itemgetter(0))
+    return candidates[before - 1][1] if before else None

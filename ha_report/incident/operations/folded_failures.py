@@ -1,4 +1,4 @@
-"""Failures as rules see them: failed operations with repeats folded, and the lines that explain them.
+"""Groups repeated failed operations into failures, and finds the agent's lines that explain each.
 
 A promote that failed 334 times in a row is one failure with its count.
 """
@@ -37,14 +37,13 @@ from ha_report.incident.tolerances import (
 from ha_report.incident.wording.phrases import clean
 from ha_report.times import SECOND, microseconds
 
-# An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
 _NOISE = when_used(
     r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
     # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
     r"|warning: cannot change directory to|^ls: cannot access '?[^' ]*\*"
 )
-_CLOCK = when_used(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
+_TIMESTAMP = when_used(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
 # All lines of a Python traceback but the last, and what fence agents print after each error.
 _TRACE = when_used(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
 _DEVICE_LINES = ("fence-agent-output", "unexplained")
@@ -63,7 +62,7 @@ _TRACE_OF_SHELL = when_used(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the a
 _WORDS = when_used(r"[^\W\d_]{2}")
 _EXIT_REASON = "ocf-exit-reason:"
 _KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
-_KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # of which none says why it failed
+_KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # these never say why it failed
 _PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
 _SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result
 
@@ -99,26 +98,26 @@ def _begin(failure: Failure) -> int:
 
 def failures_of_resource(incident: Incident, resource: str) -> list[Failure]:
     """Return the failures of a resource on all nodes, in their order."""
-    return _of_resources(incident).get(resource, [])
+    return _failures_by_resource(incident).get(resource, [])
 
 
 @per_incident
-def _of_resources(incident: Incident) -> dict[str, list[Failure]]:
+def _failures_by_resource(incident: Incident) -> dict[str, list[Failure]]:
     return grouped(failures(incident), lambda failure: failure.resource)
 
 
 def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
     """Return the failures of a resource on a node, in their order."""
-    return _at_places(incident).get((resource, node), [])
+    return _failures_by_resource_and_node(incident).get((resource, node), [])
 
 
 @per_incident
-def _at_places(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
+def _failures_by_resource_and_node(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
     return grouped(failures(incident), lambda failure: (failure.resource, failure.node))
 
 
 def _has_no_result(operation: FailedOperation) -> bool:
-    """Say whether the cluster records a failure though no agent answered: a clean-up, or the executor's end, came in between.
+    """Say whether a clean-up or the executor's exit interrupted the operation, so that the agent never answered.
 
     Source: daemons/controld/controld_execd_state.c of Pacemaker.  The cluster tries again.
     """
@@ -142,38 +141,38 @@ def _is_repeat(run: list[FailedOperation], operation: FailedOperation) -> bool:
 def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
     if failure.time_us is None:
-        return _lines_at(incident, failure) or _lines_anywhere(incident, failure)
+        return _agent_lines_by_position(incident, failure) or _pasted_agent_lines(incident, failure)
     begin = failure.time_us - (OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT)
     if failure.timed_out:
         began = begin_of_run(incident, failure.first, failure.time_us)
         begin = begin if began is None else began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
-    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
+    lines = map(_with_printed_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not _is_noise(event)]
-    events = [event for event in near if _is_of(event, failure)]
+    events = [event for event in near if _may_belong_to(event, failure)]
     events += _lines_on_same_path(near, events, failure)
     known = any(event.operation is not None and event.kind == "agent-error" for event in events)
-    sure = [event for event in events if event.operation is not None] if known else []
-    ordered = sorted(sure or events, key=lambda event: (file_rank(event.file), event.file, event.line))
+    attributed = [event for event in events if event.operation is not None] if known else []
+    ordered = sorted(attributed or events, key=lambda event: (file_rank(event.file), event.file, event.line))
     by_message: dict[str, Event] = {}
     for event in ordered:
         by_message.setdefault(agent_message(event), event)
     found = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
-    return found or _lines_anywhere(incident, failure)
+    return found or _pasted_agent_lines(incident, failure)
 
 
-def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
-    """Return the agent's pasted lines on this operation, if the run has none of its own.
+def _pasted_agent_lines(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the agent's pasted lines about this operation, for a run that has no lines of its own.
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    at, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
-    if at is not None and is_logged(incident, failure):
+    failed_us, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
+    if failed_us is not None and is_logged(incident, failure):
         events = [
-            *between(events, at - OUTPUT_BEFORE_TIMEOUT, at + OUTPUT_AFTER_RESULT),
+            *between(events, failed_us - OUTPUT_BEFORE_TIMEOUT, failed_us + OUTPUT_AFTER_RESULT),
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
-    found = tuple(event for event in events if _is_of(event, failure))
+    found = tuple(event for event in events if _may_belong_to(event, failure))
     return found or _lines_of_renamed(incident, failure)
 
 
@@ -184,31 +183,33 @@ def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
 
 
 def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
-    pasted = (_with_own_level(event) for event in lines if event.file not in incident.gathered)
+    pasted = (_with_printed_level(event) for event in lines if event.file not in incident.gathered)
     return [event for event in pasted if not _is_noise(event)]
 
 
 def is_logged(incident: Incident, failure: Failure) -> bool:
-    """Say whether a log has the end of the operation; a status has its begin, often in another zone."""
-    at = failure.time_us
+    """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
+    failed_us = failure.time_us
     results = (
         ()
-        if at is None
-        else between(results_of(incident, failure.resource), at - OUTPUT_AFTER_RESULT, at + OUTPUT_AFTER_RESULT)
+        if failed_us is None
+        else between(
+            results_of(incident, failure.resource), failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
+        )
     )
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 
-def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:
-    """Return the agent's lines among those that report the failure, or just before them: no time tells which ones belong to it."""
-    places = failure.sources
-    last = dict(sorted(places))  # the last line in each file
+def _agent_lines_by_position(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """For a failure without a time, return the agent's lines at or just above the lines that report it."""
+    sources = failure.sources
+    last = dict(sorted(sources))  # the last line in each file
     before = tuple(
         event
-        for event in map(_with_own_level, events_of(incident, *_AGENT_LINES))
+        for event in map(_with_printed_level, events_of(incident, *_AGENT_LINES))
         if event.file in last
-        and (Source(event.file, event.line) in places or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
-        and _is_of(event, failure)
+        and (Source(event.file, event.line) in sources or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
+        and _may_belong_to(event, failure)
         and not _is_noise(event)
     )
     return (*before, *_printed_below(incident, last))
@@ -233,18 +234,18 @@ def _printed(result: Event, text: str, number: int) -> Event | None:
     if text.startswith(_EXIT_REASON):
         reason = text.removeprefix(_EXIT_REASON).strip()
         return line._replace(kind="agent-error", value=None, reason=reason)
-    line = _with_own_level(line)
+    line = _with_printed_level(line)
     return None if _TRACE_OF_SHELL.search(text) or _WORDS.search(text) is None or _is_noise(line) else line
 
 
-def _with_own_level(event: Event) -> Event:
-    """Return an agent's output as the log line that it is, if the agent printed its messages for want of a log."""
+def _with_printed_level(event: Event) -> Event:
+    """Reclassify an agent's output by the level printed in it: without a log, agents print their messages."""
     match = _PRINTED_LINE.match(event.value or "") if event.kind == "agent-output" else None
     return event if match is None else event._replace(kind=_KINDS[match[1]], value=match[2], program=None)
 
 
-def _is_of(event: Event, failure: Failure) -> bool:
-    """Say whether an agent's line can be of this operation."""
+def _may_belong_to(event: Event, failure: Failure) -> bool:
+    """Say whether an agent's line can belong to this operation."""
     if event.node not in (failure.node, None) and event.writer != failure.node:
         return False
     if event.kind == "unexplained":
@@ -283,7 +284,7 @@ def _is_noise(event: Event) -> bool:
 
 def agent_message(event: Event) -> str:
     """Return the message in an agent's line, without what the log and fence agents add."""
-    return without_chatter(_CLOCK.sub("", clean(event.reason or event.value or event.text)))
+    return without_chatter(_TIMESTAMP.sub("", clean(event.reason or event.value or event.text)))
 
 
 def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
@@ -294,9 +295,9 @@ def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
 
 
 def sources_of(failure: Failure) -> list[Source]:
-    """Return the places of the lines that report the failure, those of the node's own detail log first."""
-    own = f"{failure.node}/"
-    return sorted(failure.first.sources, key=lambda source: (own not in source.file, file_rank(source.file)))
+    """Return the lines that report the failure, those from the node's own detail log first."""
+    node_folder = f"{failure.node}/"
+    return sorted(failure.first.sources, key=lambda source: (node_folder not in source.file, file_rank(source.file)))
 
 
 def _has_result(text: str, failure: Failure) -> bool:
@@ -324,7 +325,7 @@ def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
 
 
 def later(events: list[Event], time_us: int | None) -> list[Event]:
-    """Return those of `events`, which are in order of time, that come after `time_us` or have no time."""
+    """Return the events from a second before `time_us` on, and those without a time; `events` must be sorted."""
     return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)
 
 
@@ -345,12 +346,14 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
 
 
 def _lines_of_renamed(incident: Incident, failure: Failure) -> tuple[Event, ...]:
-    """Return the output that was logged at the moment of the result, of a resource of which no result is known.
+    """Return output that was logged together with the result, but for a resource that has no results.
 
     People rename resources in what they paste, and miss a line.
     """
-    at = failure.time_us
-    output = () if at is None else between(events_of(incident, "agent-output"), at, at + _SAME_MOMENT)
+    failed_us = failure.time_us
+    output = (
+        () if failed_us is None else between(events_of(incident, "agent-output"), failed_us, failed_us + _SAME_MOMENT)
+    )
     near = [
         event
         for event in _pasted(incident, output)

@@ -38,22 +38,22 @@ class FoundRunning(NamedTuple):
 
 
 def found_running(incident: Incident) -> Iterator[FoundRunning]:
-    """Yield those that were new, or ran on several nodes; nothing if a partition or a dead daemon can explain it."""
+    """Yield such resources if they were new or ran on several nodes, unless a partition or a dead daemon explains it."""
     if partitions(incident) or separated_nodes(incident) is not None or deaths(incident):
         return
     names = dict.fromkeys(base_name(event.resource) for event in events_of(incident, "probe-found", "operation-result")
-                          if event.resource and _is_up(event))  # fmt: skip
+                          if event.resource and _is_probe_finding_it_active(event))  # fmt: skip
     for name in names:
-        found = _found(incident, name)
+        found = _found_by_probes(incident, name)
         if found is not None and (found.created is not None or found.twice is not None or found.on_several):
             yield found
 
 
-def _is_up(event: Event) -> bool:
+def _is_probe_finding_it_active(event: Event) -> bool:
     return event.operation == "monitor" and event.interval_ms == 0 and event.rc in _UP
 
 
-def _found(incident: Incident, name: str) -> FoundRunning | None:
+def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
     probes: dict[str, Event] = {}
     started: dict[str, int] = {}
     for event in sorted(results_of(incident, name), key=lambda event: (event.time_us or 0, file_rank(event.file))):
@@ -61,7 +61,7 @@ def _found(incident: Incident, name: str) -> FoundRunning | None:
             continue
         if event.operation in ("start", "promote", "migrate_from") and event.rc == OcfRc.OK:
             started[event.node] = event.time_us or 0
-        elif _is_up(event) and not _was_started(incident, event, started.get(event.node)):
+        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, started.get(event.node)):
             probes.setdefault(event.node, event)
     if not probes:
         return None
@@ -90,8 +90,8 @@ def _created(incident: Incident, name: str, time_us: int) -> Event | None:
     """Return the line that shows that the resource, its group or clone had just been configured."""
     names = {name, *(resource.id for resource in parents_of(incident, name))}
     for event in between(events_of(incident, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
-        made = _CREATED.search(event.reason or "")
-        if made is not None and made[1] in names:
+        match = _CREATED.search(event.reason or "")
+        if match is not None and match[1] in names:
             return event
     return None
 

@@ -36,7 +36,7 @@ class FailedScript(NamedTuple):
 
 
 def is_of_script(event: Event) -> bool:
-    """Say whether a line is of an agent that a resource script ran, and not Pacemaker."""
+    """Say whether a line comes from an agent that was run by a resource script, not by Pacemaker."""
     name = event.resource or ""
     return event.program is not None and name.startswith(f"{event.program}_") and _TARGET.search(name) is not None
 

@@ -1,4 +1,4 @@
-"""Makes one failed operation of all log lines and status entries that report it.
+"""Merges all log lines and status entries that report a failure into one `FailedOperation`.
 
 A failure is reported by the node that ran the operation, by the DC, by the scheduler at every later transition, in two
 or three logs each, and by every later crm_mon and CIB.
@@ -62,7 +62,7 @@ def _add_to_nearest(without_node: list[OperationRecord], by_node: dict[str | Non
 
 
 def _distance(time_us: int | None, times: list[int]) -> int:
-    """Return how far a time is from the nearest of `times`, which are in order; endless if that is not known."""
+    """Return the distance to the nearest of the sorted `times`; END_OF_TIME if it is unknown."""
     if time_us is None or not times:
         return END_OF_TIME
     after = bisect_left(times, time_us)

@@ -92,7 +92,7 @@ class Failure:
 
     @cached_property
     def sources(self) -> frozenset[Source]:
-        """Return the places of all lines that report it."""
+        """Return all lines that report it."""
         return frozenset(source for operation in self.operations for source in operation.sources)
 
     @cached_property

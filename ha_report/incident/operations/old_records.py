@@ -19,7 +19,7 @@ _LASTING = ("banned-by-failures", "restart-prevented", "cannot-run")
 def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
     """Say whether the cluster may have started a resource again since a monitor found it stopped.
 
-    A failure that is known only from later records holds at its own time.  What keeps it from a node, such as a ban, still does so.
+    A failure that is known only from later records says nothing about the present, unless it led to a ban.
     """
     return (
         failed.operation == "monitor"
@@ -30,7 +30,7 @@ def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
 
 
 def may_all_be_recovered(incident: Incident, resource: str) -> bool:
-    """Say the same of a resource, if nothing else of it failed."""
+    """Say whether a resource has failures, and `may_be_recovered` is true of all of them."""
     failures = failed_by_resource(incident).get(base_name(resource), ())
     return bool(failures) and all(may_be_recovered(incident, failed) for failed in failures)
 

@@ -1,4 +1,4 @@
-"""Failures without a line that has the operation's result: an agent's own words, its end, or a raised fail count report them.
+"""Infers failures that have no result line from an agent's errors, its exit, or a raised fail count.
 
 That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
 agents also print errors in probes and in runs that succeed.
@@ -16,22 +16,27 @@ from ha_report.times import utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
 _ENDED = ("operation-result", "operation-ended", "operation-failed", "action-failed")
-_COMPLAINTS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
-_CONTROLLED = (*_ENDED, "action-requested", "action-planned")
+_FAILURE_SIGNS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
+_CONTROLLER_KINDS = (*_ENDED, "action-requested", "action-planned")
 
 
 def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
     """Yield a failed operation for each run that is known only from the agent's errors."""
     results = events_with_results(incident)
-    controlled = {event.node or event.writer for event in results}
-    with_ends = {event.node or event.writer for event in results if event.kind in _ENDED}
+    nodes_with_reports = {event.node or event.writer for event in results}
+    nodes_with_results = {event.node or event.writer for event in results if event.kind in _ENDED}
     unfinished = _unfinished(results)
     recorded = failed_by_resource(incident)
-    lines = (event for event in events_of(incident, *_COMPLAINTS) if event.resource and _is_complaint(event))
+    lines = (event for event in events_of(incident, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
     for run in _runs(event for event in lines if base_name(event.resource or "") not in recorded):
-        name, node = _place(run)
-        timed_out = node not in with_ends and any(event.kind == "agent-timeout" for event in run)
-        if timed_out or node not in controlled or _is_of(run, unfinished.get(name)) or any(map(_is_counted, run)):
+        name, node = _resource_and_node(run)
+        timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
+        if (
+            timed_out
+            or node not in nodes_with_reports
+            or _has_error_after(run, unfinished.get(name))
+            or any(map(_raises_fail_count, run))
+        ):
             yield _operation(run)
 
 
@@ -40,17 +45,19 @@ def has_result(incident: Incident, operation: FailedOperation) -> bool:
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
     name = base_name(operation.resource)
-    return name in failed_by_resource(incident) or any(map(_is_counted, events_about(incident, [name], "fail-count")))
+    return name in failed_by_resource(incident) or any(
+        map(_raises_fail_count, events_about(incident, [name], "fail-count"))
+    )
 
 
-def _is_of(run: list[Event], begun: Event | None) -> bool:
+def _has_error_after(run: list[Event], begun: Event | None) -> bool:
     """Say whether an agent logged an error after its operation was begun, by their order in the log."""
     errors = [event for event in run if event.kind == "agent-error"]
     return begun is not None and any(event.file == begun.file and event.line > begun.line for event in errors)
 
 
 def _unfinished(results: list[Event]) -> dict[str, Event]:
-    """Return the begin of the last operation of each resource, if the log ends, or was cut, before its result."""
+    """Return the request for each resource's last operation, if the log ends before its result."""
     begun: dict[str, Event] = {}
     for event in sorted(results, key=lambda event: event.time_us or 0):
         name = base_name(event.resource or "")
@@ -63,10 +70,10 @@ def _unfinished(results: list[Event]) -> dict[str, Event]:
 
 def events_with_results(incident: Incident) -> list[Event]:
     """Return the controller's reports on operations; a log with these would also have the failure."""
-    return events_of(incident, *_CONTROLLED)
+    return events_of(incident, *_CONTROLLER_KINDS)
 
 
-def _is_complaint(event: Event) -> bool:
+def _is_failure_sign(event: Event) -> bool:
     """Return whether a line reports that an operation failed.
 
     That is an agent's logged error, an exit reason, or what it printed when it started or stopped; its timeout or exit status; or
@@ -78,10 +85,10 @@ def _is_complaint(event: Event) -> bool:
         return event.reason is not None or event.operation not in ("monitor", None)
     if event.kind == "agent-exited":  # a probe exits with 7 where a resource does not run
         return bool(event.rc) and event.operation != "monitor"
-    return event.kind == "agent-timeout" or _is_counted(event)
+    return event.kind == "agent-timeout" or _raises_fail_count(event)
 
 
-def _is_counted(event: Event) -> bool:
+def _raises_fail_count(event: Event) -> bool:
     """Say whether the cluster raised the fail count of a resource, which it does only after a failure."""
     return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
 
@@ -103,17 +110,17 @@ def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
 
 def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
     """Yield the runs, without those of no known operation that are near a run with a known one."""
-    known = grouped((run for run in runs if run[0].operation is not None), _place)
-    begins = {place: sorted(run[0].time_us or 0 for run in of_place) for place, of_place in known.items()}
+    known = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
+    begins = {key: sorted(run[0].time_us or 0 for run in same_runs) for key, same_runs in known.items()}
     for run in runs:
-        at = run[0].time_us or 0
+        begin_us = run[0].time_us or 0
         if run[0].operation is not None or not any_between(
-            begins.get(_place(run), []), at - ONE_AGENT_RUN, at + ONE_AGENT_RUN
+            begins.get(_resource_and_node(run), []), begin_us - ONE_AGENT_RUN, begin_us + ONE_AGENT_RUN
         ):
             yield run
 
 
-def _place(run: list[Event]) -> tuple[str, str | None]:
+def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
     return base_name(run[0].resource or ""), run[0].node or run[0].writer
 
 

@@ -43,7 +43,7 @@ def failed(
     """Say whether an operation with this outcome failed.
 
     `interval_ms` 0 makes a monitor a probe, which may find the resource running or not; None (not
-    in the line) is a recurring one, since Pacemaker calls probes so where it omits the interval.
+    in the line) is a recurring one, since Pacemaker writes "probe" for probes where it omits the interval.
     `expected_rc` is the target in the transition key, None if no line has it.
     """
     if operation in _NEVER_FAILS or status in (CANCELLED, PENDING) or rc in NO_RESULT_YET:

@@ -25,7 +25,7 @@ def logged_for_run(incident: Incident, failure: Failure, *kinds: str) -> list[Ev
 
 
 def timeouts_from(incident: Incident, failure: Failure) -> list[Event]:
-    """Return the executors' lines on timeouts that may be of this run.  A status dates a run by its begin."""
+    """Return the executor's timeout lines that may belong to this run.  A status dates a run by its start."""
     if (time_us := failure.time_us) is None:
         return []
     return between(events_of(incident, "agent-timeout"), time_us - STATUS_CATCHES_UP, time_us + LONGEST_OPERATION)

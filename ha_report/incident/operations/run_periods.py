@@ -1,4 +1,4 @@
-"""When a failed operation ran, and when the same resource was well: what programs say then is no news."""
+"""Finds when a failed operation ran, and healthy periods of the same resource, whose messages serve as a baseline."""
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
@@ -31,7 +31,7 @@ _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_
 
 
 def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
-    """Return when the first failed run took place; for a recurring monitor, from the run or the start before it."""
+    """Return the period of the first failed run; for a recurring monitor, since the previous run or the start."""
     if (end_us := failure.time_us) is None:
         return None
     usual = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
@@ -39,13 +39,13 @@ def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
         return TimeRange(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
     begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
     starts = _starts(incident, failure.resource, failure.node)
-    if place := bisect_right(starts, end_us):
-        begin_us = max(begin_us, _start(incident, failure, failure.node, starts[place - 1]).begin_us)
+    if index := bisect_right(starts, end_us):
+        begin_us = max(begin_us, _start_period(incident, failure, failure.node, starts[index - 1]).begin_us)
     return TimeRange(begin_us, end_us)
 
 
 def _timeout_us(incident: Incident, failure: Failure) -> int:
-    """Return the timeout of an operation by the configuration or its result; syslog has no event for the begin."""
+    """Return an operation's timeout, from the configuration or its result line; syslog does not show when it began."""
     resource = resource_of(incident, failure.resource)
     limits = [op.timeout_ms for op in (resource.operations if resource else ()) if op.name == failure.operation]
     if limits and limits[0]:
@@ -65,7 +65,10 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
-    found = [(node, _start(incident, failure, node, at)) for node, at in _good_starts(incident, failure.resource)]
+    found = [
+        (node, _start_period(incident, failure, node, started_us))
+        for node, started_us in _good_starts(incident, failure.resource)
+    ]
     failed = _failure_times(incident).get(failure.resource, [])
     if not any_between(failed, period.begin_us - HEALTHY_BEFORE, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
@@ -73,20 +76,20 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
 
 
 def last_good_stay(incident: Incident, resource: str, node: str | None, before_us: int | None) -> Stay | None:
-    """Return the last stay that began before a time and did not soon end in a failure: on a node, or with None on any."""
-    stays = _good_stays(incident, resource, node)
-    place = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
-    return stays[place - 1] if place else None
+    """Return the last run before `before_us` that did not fail soon after its start; `node` None means any node."""
+    stays = _good_runs(incident, resource, node)
+    index = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
+    return stays[index - 1] if index else None
 
 
 def last_good_start(incident: Incident, resource: str, node: str | None, before_us: int | None) -> int | None:
-    """Return when `last_good_stay` began, if a line shows that."""
+    """Return when `last_good_run` began, if a line shows it."""
     stay = last_good_stay(incident, resource, node, before_us)
     return stay.begin_us if stay and stay.first.is_exact else None
 
 
 @per_incident
-def _good_stays(incident: Incident, resource: str, node: str | None) -> list[Stay]:
+def _good_runs(incident: Incident, resource: str, node: str | None) -> list[Stay]:
     return [stay for stay in stays_of(incident, resource) if node in (None, stay.node) and not _failed_soon(stay)]
 
 
@@ -96,11 +99,11 @@ def _failed_soon(stay: Stay) -> bool:
 
 
 def before(trouble_us: int) -> TimeRange:
-    """Return the minutes before a trouble, without the last ones."""
+    """Return the period that shows normal behaviour: the minutes before a failure, except the last two."""
     return TimeRange(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
 
 
-def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) -> TimeRange:
+def _start_period(incident: Incident, failure: Failure, node: str | None, end_us: int) -> TimeRange:
     begin_us = begin_of_run(incident, failure.first._replace(operation="start", node=node), end_us)
     return TimeRange(begin_us or end_us - DEFAULT_TIMEOUT, end_us)
 
@@ -115,7 +118,7 @@ def _starts(incident: Incident, resource: str, node: str | None) -> list[int]:
 @per_incident
 def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
     """Return for each node the first start after which the resource ran well."""
-    stays = reversed(_good_stays(incident, resource, None))
+    stays = reversed(_good_runs(incident, resource, None))
     return [*{stay.node: stay.begin_us for stay in stays if stay.first.is_exact}.items()]
 
 

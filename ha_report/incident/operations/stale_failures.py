@@ -31,11 +31,11 @@ class StaleFailure(NamedTuple):
 
 def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
     """Yield the old failures that are over but still listed by the last crm_mon."""
-    shown = {record.source: record for snapshot in _last(incident) for record in _old_records(snapshot)}
+    shown = {record.source: record for snapshot in _latest_statuses(incident) for record in _old_records(snapshot)}
     files = {snapshot.file for snapshot in incident.snapshots}
     for failure in failures(incident):
         place = min(failure.sources & shown.keys(), default=None)
-        if place is None or not _runs(incident, failure):
+        if place is None or not _runs_again(incident, failure):
             continue
         since = next_start(incident, failure.resource, failure.node, shown[place].time_us or 0)
         if since is not None or _is_over(incident, failure):
@@ -43,9 +43,11 @@ def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
             yield StaleFailure(failure, place, shown[place].time_us, since, only_shown)
 
 
-def _last(incident: Incident) -> list[Snapshot]:
+def _latest_statuses(incident: Incident) -> list[Snapshot]:
     """Return the last outputs of crm_mon, of all nodes."""
-    timed = [each for each in incident.snapshots if each.format.startswith("crm_mon") and each.time_us is not None]
+    timed = [
+        status for status in incident.snapshots if status.format.startswith("crm_mon") and status.time_us is not None
+    ]
     end = max((snapshot.time_us or 0 for snapshot in timed), default=0)
     return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= STATUSES_OF_ALL_NODES]
 
@@ -56,7 +58,7 @@ def _old_records(snapshot: Snapshot) -> Iterator[OperationRecord]:
             yield record
 
 
-def _runs(incident: Incident, failure: Failure) -> bool:
+def _runs_again(incident: Incident, failure: Failure) -> bool:
     """Say whether the resource runs without a failure where it failed; after a failed promote it must be promoted."""
     roles = PROMOTED if failure.operation == "promote" else RUNNING
     return any(

@@ -1,4 +1,4 @@
-"""The result of an audit: the rehearsed failures with what becomes of each service, and the problems that were found."""
+"""The result of an audit: the simulated failures, their effect on each service, and the problems found."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -34,7 +34,7 @@ class Start(Enum):
 
 
 class Holds(Enum):
-    """Whether quorum or fencing is there after the loss of a node."""
+    """Whether quorum or fencing is still available after the loss of a node."""
 
     YES = "yes"
     NO = "no"
@@ -52,7 +52,7 @@ class Precondition(NamedTuple):
 
 
 class FenceTrialResult(Enum):
-    """What came of asking a fence device for the power state of a node."""
+    """The result of asking a fence device for the power state of a node."""
 
     ON = "on"
     OFF = "off"
@@ -61,13 +61,13 @@ class FenceTrialResult(Enum):
 
 
 class Trial(NamedTuple):
-    """A fence device, asked on one node for the power state of another."""
+    """A test of a fence device: `node` asked it for the power state of `target`."""
 
     device: str
     target: str
     node: str
     answer: FenceTrialResult
-    detail: str = ""  # the agent's words; or why it was not asked
+    detail: str = ""  # the agent's output, or why the test was skipped
 
 
 class Fate(NamedTuple):
@@ -76,16 +76,16 @@ class Fate(NamedTuple):
     service: str
     ending: ServiceOutcome
     nodes: tuple[str, ...] = ()  # to which it moves, or on which it is promoted or continues
-    stopped: tuple[str, ...] = ()  # of one that runs in part: the members that do not
-    start: Start | None = None  # None: nothing of it is started
+    stopped: tuple[str, ...] = ()  # if it runs only in part: the members that are stopped
+    start: Start | None = None  # None: no member has to start
     level: CheckLevel | None = None  # of the worst problem behind it
     is_tie: bool = False  # other nodes have the same score, so the cluster may take one of these instead
     last_ran: datetime | None = None  # on the node to which it moves; None: never, as far as the files show
-    proof: str = ""  # the same in words
+    proof: str = ""  # `last_ran` as a sentence
 
 
 class Scenario(NamedTuple):
-    """A failure that was rehearsed: the loss of a node, or with `resources` the failure of any of these on it."""
+    """A simulated failure: the loss of `node` or, if `resources` is set, the failure of any of them on it."""
 
     node: str
     fates: tuple[Fate, ...]  # of the services that it affects
@@ -97,7 +97,7 @@ class Scenario(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """Something that the rehearsal or a check found."""
+    """A problem found by a simulated failure or by a check."""
 
     rule: str  # the name by which a site accepts it
     level: CheckLevel
@@ -108,18 +108,18 @@ class Problem(NamedTuple):
     proof: tuple[Evidence, ...] = ()
     fix: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
-    scenarios: tuple[int, ...] = ()  # in which it shows, by their places in the rehearsal
+    scenarios: tuple[int, ...] = ()  # indexes of the scenarios in which it occurs
     causes: tuple[tuple[str, str | None, str | None], ...] = ()  # of the rehearsal: kind, resource and node of each
-    accepted: str | None = None  # the site's reason
+    accepted: str | None = None  # the site's reason for accepting it
 
     @property
     def place(self) -> str | None:
-        """The node on which commands of the fix run, unless they name one; that of a scenario is the one that failed."""
+        """The default node for the commands of the fix; None for a scenario's problem, whose node is the failed one."""
         return self.nodes[0] if self.nodes and not self.scenarios else None
 
 
 class AuditedService(NamedTuple):
-    """A resource that no other holds, and where it runs before any failure."""
+    """A top-level resource, and where it runs before any failure."""
 
     name: str
     nodes: tuple[str, ...]  # none: it is stopped
@@ -127,7 +127,7 @@ class AuditedService(NamedTuple):
 
 
 class Rehearsal(NamedTuple):
-    """All failures that were played through."""
+    """The results of all simulated failures."""
 
     services: tuple[AuditedService, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
@@ -136,19 +136,19 @@ class Rehearsal(NamedTuple):
 
 
 class Margin(NamedTuple):
-    """How near the durations of an operation came to its timeout, or the pauses of a node to the token timeout."""
+    """How close an operation came to its timeout, or a node's pauses to the token timeout."""
 
     subject: str  # the resource or the node
     operation: str | None  # None: pauses
-    times: int  # that were measured
+    times: int  # the number of measurements
     longest_s: float
     limit_s: float
     is_near: bool
-    shares: tuple[float, ...]  # of the limit: the distinct ones, rounded to a percent
+    shares: tuple[float, ...]  # the distinct durations as fractions of the limit, rounded to a percent
 
 
 class Audit(NamedTuple):
-    """All that the outputs of an audit show."""
+    """The data that all outputs of an audit show."""
 
     version: str
     cluster: str | None
@@ -164,10 +164,10 @@ class Audit(NamedTuple):
     margins: tuple[Margin, ...]
     notes: tuple[str, ...]
     trials: tuple[Trial, ...] = ()
-    differences: tuple[str, ...] = ()  # files, packages and kernel settings that differ, and touch no need
-    untested: tuple[str, ...] = ()  # resources whose needs were not tested on each spare
-    cut_files: tuple[str, ...] = ()  # whose gathering timed out
-    is_incomplete: bool = False  # the collector set out to test the needs, and something is missing
+    differences: tuple[str, ...] = ()  # files, packages and kernel settings that differ, but that no resource needs
+    untested: tuple[str, ...] = ()  # resources whose requirements were not tested on every failover node
+    cut_files: tuple[str, ...] = ()  # files whose collection timed out
+    is_incomplete: bool = False  # the collector tried to test the requirements, but some results are missing
 
     def of_level(self, level: CheckLevel) -> list[Problem]:
         """Return the problems of a level that are not accepted."""

@@ -26,7 +26,7 @@ class CheckOutcome(Enum):
 class CheckResult(NamedTuple):
     """A fault that a check found, or how the check ended otherwise.
 
-    A check has one result for each fault, and one more if it lacked a file for the rest.  Any other has exactly one.
+    A check has one result for each fault, plus one if a file was missing.  Without either, it has a single result.
     """
 
     id: str  # of the check; stable
@@ -34,7 +34,7 @@ class CheckResult(NamedTuple):
     topic: str  # "Fencing"
     title: str  # what the check expects: "Every node has a fence device"
     references: tuple[str, ...]  # the sources of that expectation
-    lacks: tuple[str, ...] = ()  # not made: the files, by their names in a bundle
+    lacks: tuple[str, ...] = ()  # if the check was not made: the missing files, by their names in a bundle
     # The other fields are those of a fault.
     level: CheckLevel | None = None
     resource: str | None = None

@@ -1,4 +1,4 @@
-"""A finding: what a rule of the diagnosis concluded, as the reports show it, and the same as a claim for decisions."""
+"""A rule's conclusion: the `Finding` has the texts for reports, and its `Claim` has the data for ranking and linking."""
 
 from datetime import datetime
 from enum import Enum, IntEnum
@@ -37,7 +37,7 @@ class Tested(NamedTuple):
     """A hypothesis that was tested on the way to a claim."""
 
     basis: str
-    status: str
+    confidence: str
     clause: str
     is_chosen: bool
 
@@ -47,17 +47,17 @@ class Claim(NamedTuple):
 
     topic: Topic = Topic.FAULT
     depth: Depth = Depth.CAUSE
-    resources: tuple[str, ...] = ()  # that it affects besides its subject
-    nodes: tuple[str, ...] = ()  # likewise
+    resources: tuple[str, ...] = ()  # affected resources other than the finding's own
+    nodes: tuple[str, ...] = ()  # affected nodes other than the finding's own
     faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
-    over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
-    facts: tuple[str, ...] = ()  # the ids of those that it explains, and that its title tells
+    over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
+    facts: tuple[str, ...] = ()  # ids of the facts that it explains and its title states
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
-    caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
-    stated: tuple[str, ...] = ()  # the ids of facts that its title tells, but that it does not explain
+    caused_by: int | None = None  # the index of the finding that it names as its cause
+    stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     only_quotes: bool = False  # its reason is a program's own words, which no row, class or fact explains
 
     @property
@@ -77,15 +77,15 @@ class Claim(NamedTuple):
 
 
 class Aspect(Enum):
-    """What a part of an explanation is about, in the order in which the parts are told."""
+    """The subject of a part of an explanation, in the order in which reports show the parts."""
 
     CAUSE = "cause"
-    SAID = "said"  # a program's own words
+    SAID = "said"  # a quoted message of a program
     DIFFERS = "differs"  # between the nodes
     CHANGED = "changed"  # since it last worked
     RULED_OUT = "ruled out"
     OPEN = "open"  # a cause that the files neither confirm nor rule out
-    IMPACT = "impact"  # facts that followed; only impact/from_facts.py tells them
+    IMPACT = "impact"  # facts that followed; added only by impact/from_facts.py
     MEANING = "meaning"  # what can or cannot happen because of it
 
 
@@ -97,7 +97,7 @@ class Part(NamedTuple):
     proof: tuple[Evidence, ...] = ()
     speaker: str | None = None  # of a quotation: the program or log
     words: str | None = None  # of a quotation: the words alone
-    facts: tuple[str, ...] = ()  # the ids of those that it tells
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
     is_trigger: bool = False  # of a change: the files connect it with the failure
 
 
@@ -118,13 +118,13 @@ class Finding(NamedTuple):
     references: tuple[str, ...] = ()
     symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause
     claim: Claim = Claim()  # the same as data, for decisions
-    # Rules give the parts besides `cause`.  A finished finding has its cause among them, and all of them in `cause`.
+    # A rule sets `cause` and any further parts.  In a finished finding, `parts` and `cause` each have the full text.
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
-    workaround: tuple[str, ...] = ()  # those that do so at once, whatever the cause
+    workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
 
     @property
     def deciding(self) -> Part | None:
-        """The part whose first line of proof decides: a program's own words, else the first fact on the cause."""
+        """The part with the decisive evidence: a quoted message, or else the first part on the cause that has proof."""
         proved = (part for aspect in (Aspect.SAID, Aspect.CAUSE) for part in self.parts if part.aspect is aspect)
         return next((part for part in proved if part.proof), None)

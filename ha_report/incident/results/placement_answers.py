@@ -38,7 +38,7 @@ class ResourceAnswers(NamedTuple):
 
     resource: str
     parent: str | None  # the group, clone or bundle that holds it
-    held_back: bool  # it is stopped, or something of its own keeps it from a node
+    held_back: bool  # it is stopped, or a reason specific to it keeps it off a node
     nodes: tuple[NodeAnswer, ...]
 
     @property

@@ -1,1 +1,1 @@
-"""The story of an incident, and its chapters."""
+"""The story: a chronological account of an incident in steps, and its division into chapters."""

@@ -1,4 +1,4 @@
-"""The story of an incident: its facts in order of time, with one sentence for those that are alike."""
+"""Builds the story of an incident: its facts in order of time, with one sentence for similar facts."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -18,7 +18,7 @@ from ha_report.incident.wording.statements import alike, began, ended, recurred,
 from ha_report.incident.wording.times import are_apart, clock_of
 
 _USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
-_MOST_RESTARTS = 3  # in a row that are told one by one
+_MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
 @per_incident
@@ -34,29 +34,31 @@ def steps(incident: Incident) -> list[FactStep]:
 
 def _restarts(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
     """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
-    by_place = grouped(facts, lambda fact: (fact.resource, fact.node))
-    for same in by_place.values():
-        if len(same) > _MOST_RESTARTS:
+    by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
+    for same in by_resource_and_node.values():
+        if len(same) > _MAX_RESTARTS:
             yield FactStep(told_time(same[0]).time_us, "restarted", tuple(same), recurred(same, clock_of(incident)))
-    rare = [fact for fact in facts if len(by_place[fact.resource, fact.node]) <= _MOST_RESTARTS]
+    rare = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
     yield from _steps(incident, rare, is_end=False)
 
 
 def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
-    """Yield the steps for the begins or ends of some facts.  The time stands beside them, so they word only a vague one."""
+    """Yield the steps for the starts or ends of `facts`.  Outputs show each step's time, so sentences omit exact ones."""
     for same in alike(facts, by_end=is_end):
         times = [FactBoundary(fact, is_end).time for fact in same]
         first, time = same[0], times[0]
-        is_exact = all(each.width_us is not None and each.width_us <= ABOUT for each in times) and not are_apart(times)
+        is_exact = all(bounds.width_us is not None and bounds.width_us <= ABOUT for bounds in times) and not are_apart(
+            times
+        )
         clock = None if is_exact and first.occurrences == 1 else clock_of(incident)
         if not is_end:
-            statement = began(incident, [_as_it_began(fact) for fact in same], clock)
+            statement = began(incident, [_without_end(fact) for fact in same], clock)
             yield FactStep(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
         elif end := ended(same, clock):
             yield FactStep(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)
 
 
-def _as_it_began(fact: Fact) -> Fact:
+def _without_end(fact: Fact) -> Fact:
     """Return an outage without its end, which has a step of its own."""
     return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact
 

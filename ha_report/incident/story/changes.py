@@ -1,4 +1,4 @@
-"""Puts the changes into the story; many that one command made are one step."""
+"""Adds the changes to the story; a large batch from one command becomes a single step."""
 
 from collections.abc import Iterator, Sequence
 from heapq import merge
@@ -18,7 +18,7 @@ from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_MOST_APART, _MOST_NAMED = 3, 5
+_MAX_SEPARATE_STEPS, _MAX_NAMED = 3, 5
 
 
 class _Batch(NamedTuple):
@@ -27,31 +27,31 @@ class _Batch(NamedTuple):
 
 
 def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[FactStep]:
-    """Return the story with each change before what followed it; a step without fractions is at the end of its second."""
+    """Merge the changes into the story.  A step with a time in whole seconds sorts at the end of that second."""
 
-    def place(step: FactStep) -> tuple[bool, int]:
+    def sort_key(step: FactStep) -> tuple[bool, int]:
         is_rounded = step.kind != "changed" and not (step.time_us or 0) % SECOND
         return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
 
-    return list(merge(change_steps(incident), story, key=place))
+    return list(merge(change_steps(incident), story, key=sort_key))
 
 
 @per_incident
 def change_steps(incident: Incident) -> list[FactStep]:
     """Return the steps of the changes in order of time."""
     batches = _batches(changes_of(incident))
-    single = [change for batch in batches if len(batch.changes) <= _MOST_APART for change in batch.changes]
-    summed = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MOST_APART)
+    single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
+    summarised = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS)
     found = [
         FactStep(changes[0].time_us, "changed", facts, stating(_with_time(changes[0], sentence), facts))
-        for changes, sentence in (*_across_nodes(single), *summed)
+        for changes, sentence in (*_across_nodes(single), *summarised)
         if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
     ]
     return sorted(found, key=lambda step: step.time_us or 0)
 
 
 def _across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
-    """Yield each change with its sentence; the same change on several nodes at one time has one."""
+    """Yield each change with its sentence; the same change on several nodes at once shares one sentence."""
     for same in grouped(
         changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
     ).values():
@@ -61,7 +61,7 @@ def _across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phr
 
 
 def _facts(incident: Incident, change: Change) -> list[Fact]:
-    """Return the fact of a change, or that of the boot which it is."""
+    """Return the fact for a change; for a reboot, its BOOTED fact."""
     if change in change_facts(incident):
         return [change_facts(incident)[change]]
     return [
@@ -75,9 +75,9 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     latest: dict[tuple[object, ...], _Batch] = {}
     for change in changes:
         kind = "configuration" if change.kind in OF_CONFIGURATION else change.kind
-        reach_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
+        max_gap_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
         batch = latest.get(key := (kind, change.node, change.user, change.command))
-        if batch is None or change.time_us - batch.changes[-1].time_us > reach_us:
+        if batch is None or change.time_us - batch.changes[-1].time_us > max_gap_us:
             batches.append(batch := _Batch(kind, []))
             latest[key] = batch
         batch.changes.append(change)
@@ -88,9 +88,9 @@ def _summary(batch: _Batch) -> Phrase:
     first = batch.changes[0]
     names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
     named = listed(names)
-    if len(names) > _MOST_NAMED:
-        first_names = Phrase.joined(names[:_MOST_NAMED], ", ")
-        named = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MOST_NAMED:,}")
+    if len(names) > _MAX_NAMED:
+        first_names = Phrase.joined(names[:_MAX_NAMED], ", ")
+        named = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MAX_NAMED:,}")
     words = {"user": first.user, "names": named, "node": first.node}
     if batch.kind == PACKAGE:
         what = Phrase("{user|Someone} changed the packages {names} on {node}", **words)

@@ -1,4 +1,4 @@
-"""Chapters: the incidents of a report, with times between them in which nothing failed."""
+"""Splits a report's errors into chapters: separate incidents, with quiet periods between them."""
 
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
@@ -18,7 +18,7 @@ class Chapter(NamedTuple):
     """Failures that followed each other closely."""
 
     begin_us: int
-    end_us: int  # when the last failure was, and what it had stopped ran again
+    end_us: int  # the last failure, or the recovery of the resources that it stopped
     findings: tuple[Finding, ...]  # the errors, in the order in which they were given
 
 
@@ -77,7 +77,7 @@ def _begin_of_logs(incident: Incident) -> int | None:
 
 
 def is_outdated(incident: Incident, finding: Finding) -> bool:
-    """Return whether a finding is on a failure from before the logs that keeps nothing down now."""
+    """Return whether a finding is about a failure that predates the logs and no longer keeps anything down."""
     if finding.time is None or not is_older_than_logs(incident, microseconds(finding.time)):
         return False
     if finding.resource is not None:

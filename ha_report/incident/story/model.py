@@ -8,18 +8,18 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.wording.statements import Statement
 from ha_report.translation import Phrase
 
-_GRAVE = frozenset({
+_ERROR_KINDS = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
     "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down",
 })  # fmt: skip
-_GOOD = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up"})
-_OF_ABSENCES = {
+_RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up"})
+_KINDS_OF_ABSENCES = {
     Onset.REQUEST: "shutdown",
     Onset.FENCED: "fenced-alive",
     Onset.CUT_OFF: "cut-off",
     Onset.UNKNOWN: "left",
 }
-_OF_BEGINS = {
+_KINDS_OF_STARTS = {
     FactKind.RAN: "started",
     FactKind.UNSEEN: "not-seen",
     FactKind.RAN_TWICE: "double",
@@ -38,7 +38,7 @@ KINDS_OF_ENDS = {
 
 
 class FactStep(NamedTuple):
-    """That some facts of one kind began or ended together."""
+    """One entry of the story: facts of one kind that began or ended together."""
 
     time_us: int | None
     kind: str
@@ -49,7 +49,9 @@ class FactStep(NamedTuple):
     @property
     def severity(self) -> str:
         """Return "error" for a problem, "good" for something that works again, else "notice"."""
-        return "error" if self.kind in _GRAVE else "good" if self.kind in _GOOD else "notice"
+        if self.kind in _ERROR_KINDS:
+            return "error"
+        return "good" if self.kind in _RECOVERY_KINDS else "notice"
 
     @property
     def node(self) -> str | None:
@@ -77,9 +79,9 @@ def kind_of_begin(fact: Fact) -> str:
     if fact.kind is FactKind.FENCING_FAILED:
         return f"not-fenced{often}"
     if fact.kind is FactKind.ABSENT:
-        return fact.detail or _OF_ABSENCES.get(Onset(fact.how), fact.how or "")
+        return fact.detail or _KINDS_OF_ABSENCES.get(Onset(fact.how), fact.how or "")
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"
     if fact.kind is FactKind.MOVED and fact.how == "found":
         return "seen-elsewhere"
-    return _OF_BEGINS.get(fact.kind, fact.kind.value)
+    return _KINDS_OF_STARTS.get(fact.kind, fact.kind.value)

@@ -1,4 +1,4 @@
-"""Chooses the begins and ends of facts that the story tells, and orders them.  What another step implies is left out."""
+"""Selects and orders the starts and ends of facts for the story, leaving out those that another step implies."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -15,13 +15,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import told_time
 
-# Within one instant, causes stand before their effects.
+# Within one instant, causes come before their effects.
 _ORDER = (
     FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
     FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
     FactKind.FENCED, FactKind.FENCING_CONFIRMED, FactKind.RAN, FactKind.MOVED, FactKind.RESTARTED, FactKind.RAN_TWICE, FactKind.PROMOTED,
 )  # fmt: skip
-_ALWAYS_TOLD = (
+_ALWAYS_INCLUDED = (
     FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED, FactKind.FENCED,
     FactKind.FENCING_CONFIRMED,
 )  # fmt: skip
@@ -42,34 +42,36 @@ class FactBoundary(NamedTuple):
 
 
 def boundaries(incident: Incident) -> list[FactBoundary]:
-    """Return what the story tells in order of time, what has no time last."""
+    """Return the boundaries that the story includes, in order of time; those without a time come last."""
     found = [
-        *map(FactBoundary, facts_of(incident, *_ALWAYS_TOLD)),
+        *map(FactBoundary, facts_of(incident, *_ALWAYS_INCLUDED)),
         *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
-        *(each for each in _of_runs(incident) if serves(incident, each.fact.resource or "")),
-        *_of_nodes(incident),
-        *_of_modes(incident),
+        *(boundary for boundary in _resource_boundaries(incident) if serves(incident, boundary.fact.resource or "")),
+        *_node_boundaries(incident),
+        *_mode_boundaries(incident),
     ]
     failures = {
         (fact.time_us, source.file): source.line
         for fact in facts_of(incident, FactKind.FAILED)
         for source in fact.sources
     }
-    return sorted(found, key=lambda each: _place(incident, each, failures))
+    return sorted(found, key=lambda boundary: _sort_key(incident, boundary, failures))
 
 
-def _place(incident: Incident, boundary: FactBoundary, failures: dict[tuple[int | None, str], int]) -> tuple[int, int]:
+def _sort_key(
+    incident: Incident, boundary: FactBoundary, failures: dict[tuple[int | None, str], int]
+) -> tuple[int, int]:
     """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
     fact, time_us = boundary.fact, boundary.time.time_us
-    turn = _ORDER.index(fact.kind)
+    rank = _ORDER.index(fact.kind)
     is_start = fact.kind in _STARTS and not boundary.is_end
     if is_start and any(source.line < failures.get((time_us, source.file), 0) for source in fact.sources[:1]):
-        turn = _ORDER.index(FactKind.FAILED) - 1
+        rank = _ORDER.index(FactKind.FAILED) - 1
     elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
-        turn = _ORDER.index(FactKind.DOWN)
+        rank = _ORDER.index(FactKind.DOWN)
     elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
         time_us = max(time_us, fact_with_id(incident, fact.follows).time_us or 0)
-    return END_OF_TIME if time_us is None else time_us, turn
+    return END_OF_TIME if time_us is None else time_us, rank
 
 
 def _is_notable(fact: Fact) -> bool:
@@ -83,10 +85,10 @@ def _is_notable(fact: Fact) -> bool:
     return fact.how != "constraint" and fact.begin.earliest_us is not None
 
 
-def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
+def _resource_boundaries(incident: Incident) -> Iterator[FactBoundary]:
     """Yield moves and outages, and the starts and stops that are part of neither."""
     transfers = facts_of(incident, *TRANSFERS)
-    outages = [fact for fact in facts_of(incident, FactKind.DOWN, FactKind.UNSEEN) if _is_own_step(incident, fact)]
+    outages = [fact for fact in facts_of(incident, FactKind.DOWN, FactKind.UNSEEN) if _needs_step(incident, fact)]
     yield from map(FactBoundary, (*transfers, *outages))
     starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
     starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, FactKind.RAN_TWICE)}
@@ -100,8 +102,8 @@ def _of_runs(incident: Incident) -> Iterator[FactBoundary]:
             yield FactBoundary(run, is_end=True)
 
 
-def _is_own_step(incident: Incident, outage: Fact) -> bool:
-    """Say whether the begin of an outage is told.  What may never have run did not go down, and a move tells a brief one."""
+def _needs_step(incident: Incident, outage: Fact) -> bool:
+    """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
     if outage.node is None or outage.time_us is None or outage.how in ON_PURPOSE:
         return False
     if outage.kind is FactKind.UNSEEN:
@@ -109,8 +111,8 @@ def _is_own_step(incident: Incident, outage: Fact) -> bool:
     return not following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
 
 
-def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
-    """Yield how nodes and links went and came back.  A fencing that ended a running node has its own step."""
+def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
     for fact in facts_of(incident, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
         if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
             continue  # corosync formed two memberships in a row
@@ -122,7 +124,7 @@ def _of_nodes(incident: Incident) -> Iterator[FactBoundary]:
             yield FactBoundary(fact, is_end=True)
 
 
-def _of_modes(incident: Incident) -> Iterator[FactBoundary]:
+def _mode_boundaries(incident: Incident) -> Iterator[FactBoundary]:
     """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
     changed = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
     statuses = {snapshot.file for snapshot in incident.snapshots}

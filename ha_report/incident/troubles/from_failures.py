@@ -1,4 +1,4 @@
-"""Makes troubles of failed operations, and of what else the files report."""
+"""Builds the `Trouble` to investigate for a failed operation, a failed fencing or a daemon's error."""
 
 from collections.abc import Iterable, Mapping
 
@@ -43,7 +43,7 @@ def of_failure(incident: Incident, failure: Failure) -> Trouble:
         service_names(incident, failure.resource, agent),
         reasons,
         reports,
-        lasts=_lasts(incident, failure),
+        lasts=_is_ongoing(incident, failure),
         failure=failure,
     )
 
@@ -55,7 +55,7 @@ def _agent_in(lines: Iterable[Event]) -> str | None:
     return next(iter((*named, *scripts)), None)
 
 
-def _lasts(incident: Incident, failure: Failure) -> bool:
+def _is_ongoing(incident: Incident, failure: Failure) -> bool:
     """Say whether the resource has not run on the node since it failed there."""
     last = failure.operations[-1].time
     if failure.node in whereabouts(incident, failure.resource).running:
@@ -77,7 +77,7 @@ def of_fencing(
     reasons: Iterable[str | None] = (),
 ) -> Trouble:
     """Return the trouble of a fence device that `node` used to fence `target`; `reasons` are those of daemons."""
-    lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # a code says least
+    lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # bare codes last
     named = {"operation": "fencing", "resource": device or "DEVICE", **({"plug": target} if target else {})}
     agent = _fence_agent(incident, device, lines)
     return Trouble(
@@ -101,7 +101,7 @@ def of_reports(
     named: Mapping[str, str],
     agent: str | None = None,
 ) -> Trouble:
-    """Return the trouble that a daemon, systemd or a script reports; what systemd reports of a unit is of that service."""
+    """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
     first, *_ = lines = tuple(reports)
     unit = (first.value or "").removesuffix(".service") if first.program == "systemd" else ""
     is_over = is_overtaken(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)

@@ -1,4 +1,4 @@
-"""The trouble of a node that left the cluster, or of a machine that went down."""
+"""Builds the `Trouble` to investigate when a node left the cluster or a machine went down."""
 
 from dataclasses import dataclass
 
@@ -9,12 +9,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import LINK_PINGS, LOSS_NAMED
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 
-_SBD = "sbd"  # says why before it resets a node
+_SBD = "sbd"  # logs its reason before it resets a node
 
 
 @dataclass(frozen=True, eq=False)
 class NodeTrouble(Trouble):
-    """A trouble with the episode in which its cause is looked for."""
+    """The loss of a node, with the data needed to find its cause."""
 
     episode: Episode | None = None  # None: no other node saw it go
     boot_end: BootEnd | None = None

@@ -1,4 +1,4 @@
-"""A trouble: anything that went wrong, with what it takes to look for its cause."""
+"""`Trouble`, the input of an investigation: a failed operation, daemon or fencing, a lost node, or an error message."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -29,19 +29,19 @@ class TroubleKind(Enum):
 
 @dataclass(frozen=True, eq=False)
 class Trouble:
-    """Something that went wrong.  What is derived from it is cached, so it is equal to itself alone."""
+    """Something that went wrong and needs a cause.  It is a cache key, so it compares by identity."""
 
     kind: TroubleKind
     resource: str | None
     node: str | None
     time_us: int | None = None
     period: TimeRange | None = None  # from the last sign of health to the end of the failure; None: it has no time
-    agent: str | None = None  # whose rows explain its messages
+    agent: str | None = None  # selects the symptoms that can explain its messages
     speakers: frozenset[str] = frozenset()  # the names under which its service or daemon may log
     reasons: tuple[str, ...] = ()  # that the cluster recorded, such as an exit reason
     reports: tuple[Event, ...] = ()  # what its agent or daemon logged about it
-    named: Mapping[str, str] = field(default_factory=dict)  # its parameters, and values for the texts of rows
-    lasts: bool | None = None  # whether it holds at the end of the files; None: they do not tell
+    named: Mapping[str, str] = field(default_factory=dict)  # its parameters, and values for the texts of symptoms
+    lasts: bool | None = None  # whether it is ongoing at the end of the files; None: unknown
     failure: Failure | None = None  # if an operation failed
 
     @property
@@ -66,7 +66,9 @@ class Trouble:
 
     @property
     def sources(self) -> frozenset[Source]:
-        """The places of the lines that show that it happened."""
+        """The lines that report it."""
         return (
-            self.failure.sources if self.failure else frozenset(Source(each.file, each.line) for each in self.reports)
+            self.failure.sources
+            if self.failure
+            else frozenset(Source(event.file, event.line) for event in self.reports)
         )

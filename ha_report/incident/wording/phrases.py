@@ -10,8 +10,8 @@ from ha_report.translation import Phrase
 
 _QUOTE = when_used(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _LONGEST_QUOTE = 200  # characters; a longer message is a dump
-_MOST_NAMES = 8
-MOST_LISTED = 100  # the time for a list grows with its square, and a crafted CIB names tens of thousands
+_MAX_NAMES = 8
+MOST_LISTED = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names
 
 
 def clock(time_us: int | None) -> str:
@@ -30,7 +30,7 @@ def plural(number: int, noun: str) -> str:
 
 
 def listed(names: Iterable[str], most: int = MOST_LISTED) -> str:
-    """Return "a", "a and b" or "a, b and c"; of more than `most` the first names and the number of the others."""
+    """Return "a", "a and b" or "a, b and c".  Names beyond the first `most` are only counted."""
     distinct = list(dict.fromkeys(names))
     if len(distinct) < 2:  # noqa: PLR2004 - a single name needs no "and"
         return distinct[0] if distinct else ""
@@ -48,16 +48,16 @@ def alternatives(names: Iterable[str]) -> str:
 
 
 def some(names: Sequence[str]) -> str:
-    """Return a list of names for a sentence; of many, the first ones and the number of the others."""
+    """Return a list of names for a sentence; a long list ends with "and N more"."""
     return some_of(names, len(names))
 
 
 def some_of(names: Iterable[str], count: int) -> str:
-    """Return the same as `some` for `count` names, of which only the first are read."""
-    first = list(islice(names, _MOST_NAMES))
-    if count <= _MOST_NAMES:
+    """Like `abbreviated_list`, for an iterable of `count` names; consumes only the names that it shows."""
+    first = list(islice(names, _MAX_NAMES))
+    if count <= _MAX_NAMES:
         return listed(first)
-    return listed([*first[:-1], Phrase("{count} more", count=f"{count - _MOST_NAMES + 1:,}")])
+    return listed([*first[:-1], Phrase("{count} more", count=f"{count - _MAX_NAMES + 1:,}")])
 
 
 def _commas(names: Iterable[str]) -> str:
@@ -65,7 +65,7 @@ def _commas(names: Iterable[str]) -> str:
 
 
 def without_loose_end(value: str) -> str:
-    """Return a value from a message without the stop, comma or unpaired quote behind it, so that a sentence can go on."""
+    """Strip trailing punctuation and an unpaired quote from `value`, so that it fits into a sentence."""
     value = value.strip().rstrip(" .,;:")
     pairs = len(_QUOTE.findall(value)) if value.endswith("'") else value.count(value[-1:])
     return value[:-1].rstrip(" .,;:") if value.endswith(("'", '"')) and pairs % 2 else value
@@ -77,5 +77,5 @@ def clean(text: str) -> str:
 
 
 def shortened(text: str) -> str:
-    """Return a message as a sentence quotes it: without the stop at its end, and of a long one the beginning."""
+    """Return a message for quoting in a sentence: truncated if long, and without its full stop."""
     return (text if len(text) <= _LONGEST_QUOTE else text[:_LONGEST_QUOTE].rsplit(" ", 1)[0]).rstrip(".! ")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.interfaces import interface_fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import agent_fault, missing_account, missing_package
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
@@ -20,6 +20,7 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below, is_log, is_volatile, status_of
 from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import scheduled
 
@@ -122,10 +123,10 @@ def _of_parameters(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | No
             if is_running or (is_needed and is_stock):
                 faults += _of_path(inquiry, name, value, is_needed=is_needed, is_running=is_running)
         elif value and OF_ACCOUNT.search(name):
-            fault = missing_account(inquiry, value, Bearing.NEARBY, needs_peer=True)
+            fault = missing_account(inquiry, value, POSSIBLE, needs_peer=True)
             faults.append(_failing(fault, is_certain=name in own or is_stock))
         elif name in own and is_running:
-            faults.append(unresolved(inquiry, value.partition(":")[0], Bearing.NEARBY))
+            faults.append(unresolved(inquiry, value.partition(":")[0], POSSIBLE))
         yield from (fault._replace(parameter=name) for fault in faults if fault)
     if is_running:
         yield missing_package(inquiry)
@@ -140,12 +141,12 @@ def _of_path(inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_runn
     )
     if is_provided or (is_running and not (good.exists if good else is_needed)):
         return
-    if fault := missing_path(inquiry, path, Bearing.NAMED):
+    if fault := missing_path(inquiry, path, LIKELY):
         yield _failing(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
     elif not is_disk:
         yield closed_only_here(inquiry, path, is_run=bool(_RUN.search(name)) and not _READ.search(name))
     if is_log(path) or (good and good.kind == "directory"):
-        yield full_disk(inquiry, path, Bearing.NEARBY)
+        yield full_disk(inquiry, path, POSSIBLE)
 
 
 def _failing(fault: Fault | None, *, is_certain: bool) -> Fault | None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
 from ha_report.diagnosis.investigation.faults.service_config import number_of, where_set
 from ha_report.files.safe_regex import when_used
@@ -20,6 +20,7 @@ from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.tolerances import ONE_TRANSITION
 from ha_report.incident.wording.phrases import clock
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
@@ -54,7 +55,7 @@ def _second_copy(inquiry: Inquiry) -> Fault | None:
     )
     title = Phrase("another {process} is already running there", process=copy.process)
     parts = (inquiry.fact(fact, copy.source),)
-    return Fault(Bearing.NAMED, copy.process or "", title, parts, free_port(inquiry, copy, process))
+    return Fault(LIKELY, copy.process or "", title, parts, free_port(inquiry, copy, process))
 
 
 def _holder(inquiry: Inquiry, address: str | None) -> str | None:
@@ -128,7 +129,7 @@ def _other_address(inquiry: Inquiry, host: str, address: str, listener: Listenin
         )
     parts = inquiry.fact(fact, listener.source), *(where_set(inquiry._replace(node=host), line) if line else ())
     verify = Phrase("{server} must be listening on {address}:{port}:", **words), networking.LISTENERS.on(host)
-    return Fault(Bearing.PROVED, f"{address}:{listener.port}", title, parts, (step,), verify)
+    return Fault(CERTAIN, f"{address}:{listener.port}", title, parts, (step,), verify)
 
 
 def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
@@ -160,7 +161,7 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
     else:
         title = Phrase("it started before {server}, which it needs, as no order constraint makes it wait", **words)
         fix = Phrase("Make {resource} start after {server}:", **words), *add_order(incident, first, inquiry.resource)
-    return Fault(Bearing.PROVED, owner, title, (inquiry.fact(fact, listener.source, stay.source),), fix)
+    return Fault(CERTAIN, owner, title, (inquiry.fact(fact, listener.source, stay.source),), fix)
 
 
 def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
@@ -173,5 +174,5 @@ def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
                 differs = Phrase("{process} listens on port {port} on {peer}; on {node}, nothing does.", **words)
                 step = Phrase("Start {process} on {node}, on port {port}, and have it start at boot.", **words)
                 title = Phrase("{process} does not listen on port {port} there", **words)
-                return Fault(Bearing.NAMED, str(port), title, (inquiry.difference(differs, listener.source),), (step,))
+                return Fault(LIKELY, str(port), title, (inquiry.difference(differs, listener.source),), (step,))
     return None

@@ -3,7 +3,7 @@
 import posixpath
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.paths import lack_of_space
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_in
 from ha_report.files.safe_regex import when_used
@@ -16,6 +16,7 @@ from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.tolerances import DISK_FILLS
 from ha_report.incident.troubles.model import TimeRange
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase
 
 _NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
@@ -31,8 +32,8 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     least = _NEARLY_FULL if inquiry.reports(Error.NO_SPACE) else 100
     full = [disk for disk in disks if disk.used_percent >= least and _is_writable(inquiry, disk)]
     for disk in sorted(full, key=lambda disk: -disk.used_percent):
-        if (bearing := _bearing(inquiry, disk, disks)) is not None:
-            yield _with_backlog(inquiry, _with_largest(inquiry, disk, lack_of_space(inquiry, disk, bearing)))
+        if (confidence := _confidence(inquiry, disk, disks)) is not None:
+            yield _with_backlog(inquiry, _with_largest(inquiry, disk, lack_of_space(inquiry, disk, confidence)))
 
 
 def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
@@ -40,17 +41,17 @@ def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
     return mount is None or "ro" not in mount.options
 
 
-def _bearing(inquiry: Inquiry, disk: FileSystem, disks: list[FileSystem]) -> Bearing | None:
+def _confidence(inquiry: Inquiry, disk: FileSystem, disks: list[FileSystem]) -> Confidence | None:
     """Return how closely a full file system belongs to the failure; None if the resource is not known to use it."""
     inner = [each.mount for each in disks if not is_below(disk.mount, each.mount)]
-    bearings = [
-        bearing
-        for bearing, text in inquiry.texts(Error.NO_SPACE)
+    confidences = [
+        confidence
+        for confidence, text in inquiry.texts(Error.NO_SPACE)
         if any(is_below(path, disk.mount) and not is_below(path, *inner) for path in text.paths)
     ]
     if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
-        return Bearing.PROVED if bearings else Bearing.NAMED if disk.used_percent >= 100 else None  # noqa: PLR2004
-    return min(bearings, default=None)
+        return CERTAIN if confidences else LIKELY if disk.used_percent >= 100 else None  # noqa: PLR2004
+    return min(confidences, key=rank_of, default=None)
 
 
 def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:

@@ -1,7 +1,6 @@
 """The question, what is wrong for a resource on a node, and the form of an answer."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from enum import IntEnum
 from functools import wraps
 from types import MappingProxyType
 from typing import NamedTuple, TypeVar
@@ -17,23 +16,18 @@ from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.model import Trouble
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
 from ha_report.times import SECOND
 
 Result = TypeVar("Result")
 
 
-class Bearing(IntEnum):
-    """How closely a fault belongs to a failure, the closest first."""
-
-    PROVED = 0  # a message names the thing, with the error that this fault causes
-    NAMED = 1  # a message names the thing, in words of unknown meaning
-    NEARBY = 2  # the resource uses the thing
-
-
 class Fault(NamedTuple):
     """Something that the files show to be wrong on a node."""
 
-    bearing: Bearing
+    # That it caused the failure.  CERTAIN: a message names the thing, with the error that this fault causes.
+    # LIKELY: a message of unknown meaning names it.  POSSIBLE: the resource merely uses it.
+    confidence: Confidence
     thing: str
     title: str  # a clause without the node; empty if the program's own words are the better title
     parts: tuple[Part, ...]
@@ -95,14 +89,14 @@ class Inquiry(NamedTuple):
         """Say whether a path has not been changed since the resource started well with it."""
         return status.changed_us is not None and status.changed_us + SECOND < self.worked_us
 
-    def texts(self, *errors: Error) -> Iterator[tuple[Bearing, Message]]:
-        """Yield all texts, each with the bearing of a fault that causes one of `errors` and concerns a thing in it."""
+    def texts(self, *errors: Error) -> Iterator[tuple[Confidence, Message]]:
+        """Yield all texts, each with the confidence in a fault that causes one of `errors` and concerns a thing in it."""
         for message in self.messages:
             yield (
-                Bearing.PROVED if message.errors & {*errors} else Bearing.NEARBY if message.errors else Bearing.NAMED,
+                CERTAIN if message.errors & {*errors} else POSSIBLE if message.errors else LIKELY,
                 message,
             )
-        yield from ((Bearing.NEARBY, message) for message in self.context)
+        yield from ((POSSIBLE, message) for message in self.context)
 
     def reports(self, *errors: Error) -> bool:
         """Say whether a quoted message has one of `errors`."""
@@ -118,7 +112,7 @@ class Inquiry(NamedTuple):
 
     def risk(self, kind: str, thing: str, part: Part, *fix: str) -> Fault:
         """Return something that may be in the way of a start, though no message names it."""
-        return Fault(Bearing.NEARBY, thing, "", (part,), self.here(*fix), kind=kind)
+        return Fault(POSSIBLE, thing, "", (part,), self.here(*fix), kind=kind)
 
     def here(self, *steps: str | None) -> tuple[str, ...]:
         """Return steps with their commands bound to this node; one that could not be filled in is left out."""
@@ -144,6 +138,8 @@ def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Re
 def closest(faults: Iterable[Fault | None]) -> list[Fault]:
     """Return one fault for each thing, the closest first."""
     found: dict[str, Fault] = {}
-    for fault in sorted(filter(None, faults), key=lambda fault: (fault.bearing, fault.only_locates, not fault.title)):
+    for fault in sorted(
+        filter(None, faults), key=lambda fault: (rank_of(fault.confidence), fault.only_locates, not fault.title)
+    ):
         found.setdefault(fault.thing, fault)
     return list(found.values())

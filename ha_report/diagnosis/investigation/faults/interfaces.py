@@ -6,13 +6,14 @@ Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resourc
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import Command, delete_parameter, networking
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route, segment_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
 from ha_report.incident.results.finding import Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
 _MOST_LINES = 3
@@ -52,7 +53,7 @@ def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str
         Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
     )
     return Fault(
-        Bearing.NAMED,
+        LIKELY,
         nic,
         Phrase("there is no interface {nic}", nic=nic),
         (fact, *_other_interfaces(inquiry, network, address, nic)),
@@ -104,7 +105,7 @@ def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
     )
     title = Phrase("{interfaces} in {segment} is down", interfaces=words["nic"], segment=words["segment"])
     return Fault(
-        Bearing.NAMED,
+        LIKELY,
         words["nic"],
         title,
         (fact, effect),
@@ -141,7 +142,7 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
         parts.append(inquiry.difference(differs, next(iter(others.values()))[1]))
         like = Phrase(" (on other nodes it is {names})", names=listed(name for name, _ in others.values()))
     return Fault(
-        Bearing.NAMED,
+        LIKELY,
         address,
         Phrase("no interface there is in {segment}", **words),
         tuple(parts),

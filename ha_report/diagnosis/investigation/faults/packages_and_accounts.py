@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import install_package, look_again, repairs, system, units
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import OcfRc, Source
@@ -13,6 +13,7 @@ from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.results.finding import Part
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of, weakest
 from ha_report.translation import Phrase
 
 _SHORTEST = 4  # letters of a word that can point to a package
@@ -38,14 +39,14 @@ def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     installed = packages_of(inquiry.incident, inquiry.node)
     absent = {**dict(_only_on_peers(inquiry)), **dict(_removed(inquiry))}
     related = {
-        package: bearing
+        package: confidence
         for package in absent
-        if package not in installed and (bearing := _bearing(inquiry, package)) is not None
+        if package not in installed and (confidence := _confidence(inquiry, package)) is not None
     }
-    best = min(related.values(), default=None)
+    best = min(related.values(), key=rank_of, default=None)
     if closest := sorted((package for package in related if related[package] == best), key=len):
         yield _to_install(inquiry, closest[0], related[closest[0]], *absent[closest[0]])
-    if best is not Bearing.PROVED:
+    if best != CERTAIN:
         yield from _libraries(inquiry)
 
 
@@ -61,7 +62,7 @@ def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
                 step = Phrase("Reinstall {package} on {node}:", **words)
                 fix = inquiry.here(step, *install_package(inquiry.incident, package, again=True))
                 title = Phrase("the library {library} is missing", **words)
-                yield Fault(Bearing.PROVED, library, title, (inquiry.fact(fact, packages[package].source),), fix)
+                yield Fault(CERTAIN, library, title, (inquiry.fact(fact, packages[package].source),), fix)
 
 
 def _holds(package: str, library: str) -> bool:
@@ -82,14 +83,14 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     fact = inquiry.fact(Phrase("The agent {agent} is not installed on {node}.", **words), agent.source)
     step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
     fix = step, look_again(incident, inquiry.resource, node)
-    return Fault(Bearing.NAMED, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
+    return Fault(LIKELY, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
 
 
 def masked_unit(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
     """Return that a unit is masked, as `source` shows."""
     fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
     fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
-    return Fault(Bearing.NAMED, unit, "", (fact,), fix, kind="unit-masked")
+    return Fault(LIKELY, unit, "", (fact,), fix, kind="unit-masked")
 
 
 def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -97,10 +98,10 @@ def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
     named = {name for message in inquiry.messages for name in message.names}
     for own in system_of(inquiry.incident, inquiry.node).accounts:
         if own.name in configured | named:
-            yield missing_account(inquiry, own.name, Bearing.PROVED if own.name in named else Bearing.NEARBY)
+            yield missing_account(inquiry, own.name, CERTAIN if own.name in named else POSSIBLE)
 
 
-def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer: bool = False) -> Fault | None:
+def missing_account(inquiry: Inquiry, name: str, confidence: Confidence, *, needs_peer: bool = False) -> Fault | None:
     """Return an account that the node lacks.  One that no other node has either may be an account of a database."""
     own = account_of(inquiry.incident, inquiry.node, name)
     others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
@@ -116,7 +117,7 @@ def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer
         fix = _create_account(inquiry, name, good.uid, peer)
     verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
     title = Phrase("the account {account} does not exist", **words)
-    return Fault(bearing if peer else max(bearing, Bearing.NAMED), name, title, (part,), fix, verify, "no-account")
+    return Fault(confidence if peer else weakest(confidence, LIKELY), name, title, (part,), fix, verify, "no-account")
 
 
 def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
@@ -154,17 +155,13 @@ def missing_package(inquiry: Inquiry) -> Fault | None:
     if not installed or any(map(names.fullmatch, installed)):
         return None
     package = next(filter(names.fullmatch, packages_of(inquiry.incident, inquiry.peers[0])), None)
-    return (
-        _to_install(inquiry, package, Bearing.NEARBY, *_only_on(inquiry, inquiry.peers[0], package))
-        if package
-        else None
-    )
+    return _to_install(inquiry, package, POSSIBLE, *_only_on(inquiry, inquiry.peers[0], package)) if package else None
 
 
-def _to_install(inquiry: Inquiry, package: str, bearing: Bearing, title: str, part: Part) -> Fault:
+def _to_install(inquiry: Inquiry, package: str, confidence: Confidence, title: str, part: Part) -> Fault:
     step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
     fix = inquiry.here(step, *install_package(inquiry.incident, package))
-    return Fault(bearing, package, title, (part,), fix, kind="no-package")
+    return Fault(confidence, package, title, (part,), fix, kind="no-package")
 
 
 def _only_on(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
@@ -178,7 +175,7 @@ def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]
     installed = packages_of(inquiry.incident, inquiry.node)
     for peer in inquiry.peers[:1] if installed else ():
         for package in packages_of(inquiry.incident, peer):
-            if package not in installed and _bearing(inquiry, package) is not None:
+            if package not in installed and _confidence(inquiry, package) is not None:
                 yield package, _only_on(inquiry, peer, package)
 
 
@@ -197,7 +194,7 @@ def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
             yield package, (Phrase("the package {package} was removed", **words), inquiry.fact(fact, change.source))
 
 
-def _bearing(inquiry: Inquiry, package: str) -> Bearing | None:
+def _confidence(inquiry: Inquiry, package: str) -> Confidence | None:
     """Return how a package belongs to a failure, by its name: no file says what the package held."""
     if package.endswith(_NOT_NEEDED):
         return None
@@ -207,12 +204,12 @@ def _bearing(inquiry: Inquiry, package: str) -> Bearing | None:
         is_library = any(_holds(package, library) for library in message.libraries)
         is_of_program = package in _programs(message) or (own and all(map(is_program, message.paths)))
         if is_library or (Error.MISSING in message.errors and is_of_program):
-            return Bearing.PROVED
+            return CERTAIN
     said = {word for message in inquiry.messages for word in _words(message.words)} - _IN_MANY_NAMES
     is_missed = inquiry.reports(Error.MISSING)
     if (own and (words - own) & said) or (is_missed and words & said):
-        return Bearing.NAMED
-    return Bearing.NEARBY if own else None
+        return LIKELY
+    return POSSIBLE if own else None
 
 
 def _programs(message: Message) -> set[str]:

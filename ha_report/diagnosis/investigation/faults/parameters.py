@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter, set_timeout
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.all_changes import changes_of
@@ -22,6 +22,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_periods import last_good_stay, timeout_ms_in
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import clock
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
 
@@ -53,7 +54,7 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             continue
         meant, is_named = (named or unset)[0], bool(named)
         default = defaults[meant] if defaults[meant] != value else ""
-        bearing = Bearing.PROVED if is_named else Bearing.NAMED if trouble.rc in _OF_PARAMETERS else Bearing.NEARBY
+        confidence = CERTAIN if is_named else LIKELY if trouble.rc in _OF_PARAMETERS else POSSIBLE
         words = {"name": name, "meant": meant, "agent": trouble.agent, "default": default}
         fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
         instead = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
@@ -64,7 +65,7 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             *delete_parameter(incident, resource.id, name),
         )
         part = inquiry.fact(Phrase.joined([fact, instead]), resource.parameter_sources.get(name, resource.source))
-        yield Fault(bearing, name, Phrase("its parameter {name} is a misspelling of {meant}", **words), (part,), fix)
+        yield Fault(confidence, name, Phrase("its parameter {name} is a misspelling of {meant}", **words), (part,), fix)
 
 
 def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
@@ -98,9 +99,7 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             "{resource} has not worked since that change, at {time}.", resource=resource, time=clock(change.time_us)
         )
         part = inquiry.fact(fact, *change.sources[:1])
-        yield Fault(
-            Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), _undone(incident, change, name)
-        )
+        yield Fault(CERTAIN if is_named else LIKELY, name, title, (part,), _undone(incident, change, name))
 
 
 def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
@@ -133,7 +132,7 @@ def lowered_timeout(inquiry: Inquiry) -> Fault | None:
     parts = (inquiry.fact(took, *change.sources[:1]),) if took_ms else ()
     interval_s = (trouble.failure.first.interval_ms or 0) // 1000
     fix = tuple(set_timeout(incident, inquiry.resource, trouble.failure.operation, interval_s, old_ms // 1000))
-    return Fault(Bearing.PROVED if took_ms else Bearing.NAMED, "timeout", title, parts, fix)
+    return Fault(CERTAIN if took_ms else LIKELY, "timeout", title, parts, fix)
 
 
 def _last_change_of_timeout(inquiry: Inquiry) -> Change | None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import (
     closed_to_service,
     foreign_entries,
@@ -35,6 +35,7 @@ from ha_report.incident.nodes.node_paths import (
 from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -63,17 +64,19 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         (other_content, OF_CONTENT),
     ):
         named = {
-            path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
+            path: confidence
+            for confidence, text in reversed([*inquiry.texts(*errors)])
+            for path in _paths_in(inquiry, text)
         }
-        named = dict.fromkeys(_paths_of_service(inquiry), Bearing.NEARBY) | named
+        named = dict.fromkeys(_paths_of_service(inquiry), POSSIBLE) | named
         is_named = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
         if inquiry.reports(*errors) and not is_named and find is not other_content:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
             compared = (path for path in named if path_on_peer(inquiry, path) or path in inquiry.parameters.values())
-            named |= dict.fromkeys(compared, Bearing.NAMED)
-        for path, bearing in named.items():
+            named |= dict.fromkeys(compared, LIKELY)
+        for path, confidence in named.items():
             if not is_below(path, *_OF_KERNEL):
-                yield find(inquiry, path, bearing)
+                yield find(inquiry, path, confidence)
     for text in (*inquiry.messages, *inquiry.context):
         if "ermission denied" in text.words:
             yield from (no_exec(inquiry, path) for path in text.paths if _is_run(inquiry, path, text))
@@ -136,7 +139,7 @@ def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
         return None
     fact = Phrase("No program can be run from {mount}, whatever its mode is.", mount=directory)
     title = Phrase("{path} is on {mount}, which is mounted noexec", path=path, mount=directory)
-    return Fault(Bearing.PROVED, path, title, (inquiry.fact(fact, source),), fix, kind="no-access")
+    return Fault(CERTAIN, path, title, (inquiry.fact(fact, source),), fix, kind="no-access")
 
 
 def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
@@ -155,16 +158,16 @@ def path_on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
     return next(((peer, status) for peer, status in statuses if status and status.exists), None)
 
 
-def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return the first part of a path that does not exist, unless the service would create it."""
     gap = first_missing(inquiry.incident, inquiry.node, path)
     if gap is None:
         return None
-    if link := _dangling_link(inquiry, gap.path, bearing):
+    if link := _dangling_link(inquiry, gap.path, confidence):
         return link
     found = path_on_peer(inquiry, gap.path)
     is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
-    if is_output and not (is_folder and (bearing is Bearing.PROVED or not is_volatile(path))):
+    if is_output and not (is_folder and (confidence == CERTAIN or not is_volatile(path))):
         return None  # the service would make it
     words = {"path": gap.path, "node": inquiry.node}
     title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
@@ -174,9 +177,9 @@ def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
         fix = _created(inquiry, good) if is_output else _copied(inquiry, peer, good.path)
         return Fault(
-            bearing, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify, "no-path"
+            confidence, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify, "no-path"
         )
-    if bearing is Bearing.NEARBY:
+    if confidence == POSSIBLE:
         return None
     step = (
         Phrase("Create the directory {path} on {node}, and let the service's account write to it.", **words)
@@ -184,7 +187,7 @@ def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         else Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
     )
     fact = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), gap.source)
-    return Fault(bearing, gap.path, title, (fact,), (step,), verify, "no-path")
+    return Fault(confidence, gap.path, title, (fact,), (step,), verify, "no-path")
 
 
 def _created(inquiry: Inquiry, good: PathStatus) -> tuple[str, ...]:
@@ -214,7 +217,7 @@ def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
 
-def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def other_content(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a file that should be the same as on the other node, and is not."""
     own, found = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
     if own is None or found is None or not has_fixed_content(path):
@@ -223,7 +226,7 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
     if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
         return None
     is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
-    if bearing is Bearing.NEARBY and not is_new and path.endswith(OF_ONE_NODE):
+    if confidence == POSSIBLE and not is_new and path.endswith(OF_ONE_NODE):
         return None
     texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):  # their lines are compared
@@ -234,7 +237,7 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
     )
-    return fault if bearing is Bearing.NEARBY else fault._replace(bearing=Bearing.NAMED, fix=(*fault.fix, *replace))
+    return fault if confidence == POSSIBLE else fault._replace(confidence=LIKELY, fix=(*fault.fix, *replace))
 
 
 def unlike_file(inquiry: Inquiry, peer: str, own: PathStatus, good: PathStatus) -> Fault:
@@ -246,16 +249,16 @@ def unlike_file(inquiry: Inquiry, peer: str, own: PathStatus, good: PathStatus) 
     return inquiry.risk("other-content", own.path, differs, step, compare)
 
 
-def full_disk(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def full_disk(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return the file system of a path, if it has no space or no inodes left."""
     disk = full_file_system(inquiry.incident, inquiry.node, path)
     mount = mount_of(inquiry.incident, inquiry.node, path)
     if disk is None or (mount and "ro" in mount.options):  # images are always full
         return None
-    return lack_of_space(inquiry, disk, bearing)
+    return lack_of_space(inquiry, disk, confidence)
 
 
-def lack_of_space(inquiry: Inquiry, disk: FileSystem, bearing: Bearing) -> Fault:
+def lack_of_space(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) -> Fault:
     """Return that a file system has no space or no inodes left."""
     words = {"mount": disk.mount, "node": inquiry.node}
     if disk.of_inodes:
@@ -274,16 +277,18 @@ def lack_of_space(inquiry: Inquiry, disk: FileSystem, bearing: Bearing) -> Fault
         system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
     )
     fix = inquiry.here(step, search.given(path=disk.mount))
-    return Fault(bearing, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify), "no-space")
+    return Fault(
+        confidence, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify), "no-space"
+    )
 
 
-def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def _read_only(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     mount = mount_of(inquiry.incident, inquiry.node, path) if inquiry.reports(Error.READ_ONLY) else None
     if mount is None or "ro" not in mount.options:
         return None
     fact = Phrase("{mount} is mounted read-only on {node}.", mount=mount.directory, node=inquiry.node)
     title = Phrase("{mount} is mounted read-only", mount=mount.directory)
-    return Fault(bearing, mount.directory, title, (inquiry.fact(fact, mount.source),), ())
+    return Fault(confidence, mount.directory, title, (inquiry.fact(fact, mount.source),), ())
 
 
 def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
@@ -306,7 +311,7 @@ def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
     return Phrase("On {node}, correct the setting or file behind the message.", **words)
 
 
-def _dangling_link(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def _dangling_link(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return that a path which seems to be missing is a symbolic link without a target."""
     for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("links", ()):
         link, _, target = line.text.partition("\t")
@@ -316,6 +321,6 @@ def _dangling_link(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
             step = Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words)
             title = Phrase("the target of the link {path} is missing", **words)
             return Fault(
-                bearing, path, title, (inquiry.fact(fact, Source(line.file, line.line)),), (step,), kind="no-path"
+                confidence, path, title, (inquiry.fact(fact, Source(line.file, line.line)),), (step,), kind="no-path"
             )
     return None

@@ -3,7 +3,7 @@
 import posixpath
 
 from ha_report.diagnosis.advice import repairs, system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.service_config import service_lines
 from ha_report.files.safe_regex import when_used
@@ -26,6 +26,7 @@ from ha_report.incident.nodes.node_paths import (
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.results.finding import Part
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.translation import Phrase
 
 # Not test_user and its like, with which an agent logs in to a database.
@@ -40,16 +41,16 @@ _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
 ANYBODY_RUNS = 0o111
 
 
-def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def wrong_rights(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return the first part of a path whose owner or mode is in the way."""
     way, account, closed = _way(inquiry, path), service_account(inquiry), _first_closed(inquiry, path)
     has_other_uid = closed and account and _other_uid(inquiry, account, closed[0].path)
     for status in () if has_other_uid else [closed[0]] if closed else reversed(way):
-        if fault := _unlike_peer(inquiry, status, bearing):
+        if fault := _unlike_peer(inquiry, status, confidence):
             return fault
-    if closed and _SHARED.fullmatch(closed[0].path) and bearing is not Bearing.PROVED:
+    if closed and _SHARED.fullmatch(closed[0].path) and confidence != CERTAIN:
         return None
-    return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
+    return _closed(inquiry, account, *closed, confidence) if closed and confidence != POSSIBLE else None
 
 
 def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
@@ -57,10 +58,10 @@ def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | No
     there = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
     own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, there.node))
     if is_run and own and _nobody_runs(own) and good and (good.mode or 0) & ANYBODY_RUNS:
-        fault = _unlike_peer(inquiry, own, Bearing.NEARBY)
+        fault = _unlike_peer(inquiry, own, POSSIBLE)
         return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     closed = _first_closed(inquiry, path)
-    return _unlike_peer(inquiry, closed[0], Bearing.NEARBY) if closed and not _first_closed(there, path) else None
+    return _unlike_peer(inquiry, closed[0], POSSIBLE) if closed and not _first_closed(there, path) else None
 
 
 def _way(inquiry: Inquiry, path: str) -> list[PathStatus]:
@@ -77,16 +78,18 @@ def _first_closed(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
     return next(((status, bits) for status, bits in lacking if bits), None)
 
 
-def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def not_executable(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a program that nobody may run; agents report that it was not found."""
     status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
-    return wrong_rights(inquiry, path, bearing) if status and status.exists and _lacking(None, status, path) else None
+    return (
+        wrong_rights(inquiry, path, confidence) if status and status.exists and _lacking(None, status, path) else None
+    )
 
 
 def closed_program(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the owner or mode that kept a file from being run, in whatever folder it is."""
-    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_rights(inquiry, path, Bearing.PROVED)
-    return fault or (_closed(inquiry, None, status, ENTER, Bearing.PROVED) if status and _nobody_runs(status) else None)
+    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_rights(inquiry, path, CERTAIN)
+    return fault or (_closed(inquiry, None, status, ENTER, CERTAIN) if status and _nobody_runs(status) else None)
 
 
 def _nobody_runs(status: PathStatus) -> bool:
@@ -96,8 +99,8 @@ def _nobody_runs(status: PathStatus) -> bool:
 def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the first part of a path that the account of the service may not use."""
     closed = _first_closed(inquiry, path)
-    bearing = Bearing.NAMED if inquiry.reports(Error.DENIED) else Bearing.NEARBY
-    return _closed(inquiry, service_account(inquiry), *closed, bearing) if closed else None
+    confidence = LIKELY if inquiry.reports(Error.DENIED) else POSSIBLE
+    return _closed(inquiry, service_account(inquiry), *closed, confidence) if closed else None
 
 
 def foreign_entries(inquiry: Inquiry) -> Fault | None:
@@ -123,7 +126,7 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
             step = Phrase("Make {account} the owner of these files on {node}:", **words)
             fix = inquiry.here(step, repairs.GIVE_ALL_TO.given(**words))
-            return Fault(Bearing.NAMED, row.folder, title, (part,), fix)
+            return Fault(LIKELY, row.folder, title, (part,), fix)
     return None
 
 
@@ -162,7 +165,7 @@ def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: 
     return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
 
 
-def _unlike_peer(inquiry: Inquiry, own: PathStatus, bearing: Bearing) -> Fault | None:
+def _unlike_peer(inquiry: Inquiry, own: PathStatus, confidence: Confidence) -> Fault | None:
     statuses = ((peer, status_of(inquiry.incident, peer, own.path)) for peer in inquiry.peers)
     peer, good = next(((peer, status) for peer, status in statuses if status and rights_of(status)), (None, own))
     if rights_of(good) == rights_of(own) or inquiry.is_as_before(own):
@@ -182,10 +185,10 @@ def _unlike_peer(inquiry: Inquiry, own: PathStatus, bearing: Bearing) -> Fault |
     )
     step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
     part = inquiry.difference(differs, own.source, good.source)
-    return _fault(inquiry, own, bearing, title, part, (step, *commands))
+    return _fault(inquiry, own, confidence, title, part, (step, *commands))
 
 
-def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: int, bearing: Bearing) -> Fault:
+def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: int, confidence: Confidence) -> Fault:
     """Return the fault that no other node shows; a file that others own may be theirs for a reason."""
     letters = "".join(letter for bit, letter in _LETTERS.items() if bits & bit)
     words = {"path": own.path, "node": inquiry.node, "account": account.name if account else ""}
@@ -206,9 +209,9 @@ def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: in
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_opened(account, own, letters)
         if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
-            fault = _fault(inquiry, own, bearing, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
+            fault = _fault(inquiry, own, confidence, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
             return fault._replace(parts=(*fault.parts, *unlike.parts))
-    return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)
+    return _fault(inquiry, own, confidence, title, inquiry.fact(fact, own.source), fix)
 
 
 def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
@@ -227,7 +230,7 @@ def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
             )
             title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
             parts = (inquiry.difference(differs, account.source, other.source),)
-            return Fault(Bearing.NAMED, path, title, parts, (step,))
+            return Fault(LIKELY, path, title, parts, (step,))
     return None
 
 
@@ -242,7 +245,9 @@ def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
     )
 
 
-def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part: Part, fix: tuple[str, ...]) -> Fault:
+def _fault(
+    inquiry: Inquiry, own: PathStatus, confidence: Confidence, title: str, part: Part, fix: tuple[str, ...]
+) -> Fault:
     if _SHARED.fullmatch(own.path):
         step = Phrase(
             "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
@@ -251,4 +256,4 @@ def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part
         )
         fix = (step,)
     verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
-    return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")
+    return Fault(confidence, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")

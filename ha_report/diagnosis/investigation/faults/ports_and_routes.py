@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.service_config import service_lines, where_set
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import is_tied
@@ -17,6 +17,7 @@ from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.translation import Phrase
 
 _LISTENS = when_used(r"(?i)listen|bind|port\b")
@@ -28,36 +29,36 @@ _DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
 def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield what is wrong with each port, address and host name that a message or a parameter names."""
     yield from _ports(inquiry)
-    for bearing, text in inquiry.texts(Error.UNRESOLVED):
-        yield from (unresolved(inquiry, name, bearing) for name in text.names)
+    for confidence, text in inquiry.texts(Error.UNRESOLVED):
+        yield from (unresolved(inquiry, name, confidence) for name in text.names)
     network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole or not network.routes:
         return
-    for bearing, text in inquiry.texts(Error.NOT_LOCAL):
-        yield from (_not_local(inquiry, network, ip) for ip in text.addresses if bearing is Bearing.PROVED)
+    for confidence, text in inquiry.texts(Error.NOT_LOCAL):
+        yield from (_not_local(inquiry, network, ip) for ip in text.addresses if confidence == CERTAIN)
     is_unreachable = any(_UNREACHABLE.search(message.words) for message in inquiry.messages)
-    for bearing, text in inquiry.texts(Error.NO_ANSWER):
+    for confidence, text in inquiry.texts(Error.NO_ANSWER):
         for ip in _destinations(inquiry, text):
-            yield _no_route(inquiry, network, ip, Bearing.PROVED if is_unreachable else max(bearing, Bearing.NAMED))
+            yield _no_route(inquiry, network, ip, CERTAIN if is_unreachable else weakest(confidence, LIKELY))
 
 
 def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield who has a port that the service wants to listen on; a client names ports that should be taken."""
     named = {
-        port: bearing
-        for bearing, text in reversed([*inquiry.texts(Error.IN_USE)])
+        port: confidence
+        for confidence, text in reversed([*inquiry.texts(Error.IN_USE)])
         for port in text.ports
-        if bearing is Bearing.PROVED or (bearing is Bearing.NAMED and not _OF_CLIENT.search(text.words))
+        if confidence == CERTAIN or (confidence == LIKELY and not _OF_CLIENT.search(text.words))
     }
     if not named and inquiry.reports(Error.IN_USE):
         own = (value for name, value in inquiry.parameters.items() if name.endswith("port") and value.isdecimal())
         settings = (Message(line.text) for line in service_lines(inquiry) if _LISTENS.match(line.text))
         others = (port for text in (*inquiry.context, *settings) for port in text.ports)
-        named = dict.fromkeys((*map(int, own), *others), Bearing.NAMED)
-    return (_port_taken(inquiry, port, bearing) for port, bearing in named.items())
+        named = dict.fromkeys((*map(int, own), *others), LIKELY)
+    return (_port_taken(inquiry, port, confidence) for port, confidence in named.items())
 
 
-def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
+def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | None:
     holder = listener_on(inquiry.incident, inquiry.node, port)
     if holder is None or not holder.process:
         return None
@@ -69,7 +70,7 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
     )
     title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
     return Fault(
-        bearing, str(port), title, (inquiry.fact(fact, holder.source),), free_port(inquiry, holder, process), verify
+        confidence, str(port), title, (inquiry.fact(fact, holder.source),), free_port(inquiry, holder, process), verify
     )
 
 
@@ -91,7 +92,7 @@ def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[st
     return inquiry.here(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
 
 
-def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
+def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | None:
     """Return a host name that /etc/hosts of the node lacks, and that of another node has."""
     incident, node = inquiry.incident, inquiry.node
     if not system_of(incident, node).hosts or host_entry(incident, node, name):
@@ -100,14 +101,14 @@ def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
         if (entry := host_entry(incident, peer, name)) and name.partition(".")[0] != peer:
             words = {"name": name, "node": node, "peer": peer}
             title = Phrase("the name {name} does not resolve", **words)
-            if bearing is not Bearing.PROVED:
+            if confidence != CERTAIN:
                 title = Phrase("the name {name} is missing from /etc/hosts", **words)
             differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words)
             parts = (inquiry.difference(differs, entry.source),)
             add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
             fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
             verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
-            return Fault(bearing, name, title, parts, fix, verify, "no-host-name")
+            return Fault(confidence, name, title, parts, fix, verify, "no-host-name")
     return None
 
 
@@ -126,7 +127,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
                 Phrase("Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", **words),
                 repairs.SET_SYSCTL.given(setting=f"{name}=1"),
             )
-            return Fault(Bearing.PROVED, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
+            return Fault(CERTAIN, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
     names = dict.fromkeys(each.id for configuration in configurations(incident) for each in configuration.resources)
     latest = filter(None, (resource_of(incident, name) for name in names))
     owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
@@ -136,7 +137,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
         fix = (Phrase("Correct the address in the configuration of {resource} on {node}.", **words),)
         line = next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None)
         parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
-        return Fault(Bearing.PROVED, str(ip), title, parts, fix)
+        return Fault(CERTAIN, str(ip), title, parts, fix)
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
     stays = (stay for stay in stays_of(incident, owner.id) if stay.node == inquiry.node)
     was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
@@ -147,7 +148,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
         "Have {owner} start before {resource}, on the same node. These are the constraints:", owner=owner.id, **words
     )
     fix = step, constraints_of(incident, inquiry.resource)
-    return Fault(Bearing.PROVED, str(ip), title, (inquiry.fact(fact, owner.source),), fix)
+    return Fault(CERTAIN, str(ip), title, (inquiry.fact(fact, owner.source),), fix)
 
 
 def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
@@ -156,7 +157,7 @@ def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
     yield from (ip for entry in entries if (ip := ip_of(entry.address)) and not ip.is_loopback)
 
 
-def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) -> Fault | None:
+def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: Confidence) -> Fault | None:
     if network.holds(str(ip)):
         return None
     words = {"address": str(ip), "node": inquiry.node}
@@ -167,7 +168,7 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
         fact = Phrase("{node} has the route {route}, which discards packets.", route=dead_end.destination, **words)
         step = Phrase("Unless it is wanted, delete that route on {node}:", **words)
         fix = inquiry.here(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
-        return Fault(bearing, str(ip), title, (inquiry.fact(fact, dead_end.source),), fix, verify)
+        return Fault(confidence, str(ip), title, (inquiry.fact(fact, dead_end.source),), fix, verify)
     own = route_to(network, ip)
     if own and own.destination != "default":
         return None
@@ -179,13 +180,13 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
             differs = Phrase("{peer} has a route to {network}; {node} does not.", **words)
             title = Phrase("the route to {network} is missing", **words) if own else title
             part = inquiry.difference(differs, good.source)
-            bearing = max(bearing, Bearing.NAMED) if own else bearing
-            return Fault(bearing, str(ip), title, (part,), _route_as(inquiry, good), verify)
-    if own or bearing is Bearing.NEARBY:
+            confidence = weakest(confidence, LIKELY) if own else confidence
+            return Fault(confidence, str(ip), title, (part,), _route_as(inquiry, good), verify)
+    if own or confidence == POSSIBLE:
         return None
     part = inquiry.fact(Phrase("No route of {node} leads to {address}.", **words), network.routes[0].source)
     step = Phrase("If {address} is right, add a route to it on {node}.", **words)
-    return Fault(bearing, str(ip), title, (part,), (step,), verify)
+    return Fault(confidence, str(ip), title, (part,), (step,), verify)
 
 
 def _dead_end(network: NodeNetwork, ip: Ip) -> Route | None:

@@ -4,7 +4,7 @@ import posixpath
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.cluster_config.service_names import is_one_of
@@ -12,6 +12,7 @@ from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import Source, has_name
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _LOCK = when_used(r"(\d+) +(\S+) +(/.*)")
@@ -30,7 +31,7 @@ def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 fact = inquiry.fact(Phrase('The firewall of {node} has the rule "{rule}".', **words), rule.source)
                 step = Phrase("Allow this connection in the firewall of {node}, and in its saved rules.", **words)
                 yield Fault(
-                    Bearing.NAMED,
+                    LIKELY,
                     thing,
                     Phrase("a firewall rule blocks its connection to {thing}", **words),
                     (fact,),
@@ -48,7 +49,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
             fact = Phrase("{process} (pid {pid}) still held it on {node} when the files were gathered.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
             yield Fault(
-                Bearing.PROVED if inquiry.reports(Error.LOCKED) else Bearing.NAMED,
+                CERTAIN if inquiry.reports(Error.LOCKED) else LIKELY,
                 held[3],
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, Source(line.file, line.line)),),
@@ -62,7 +63,7 @@ def variable_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for setting in unit_on(inquiry.incident, inquiry.node, unit).all("EnvironmentFile")[-1:] if unit else ():
         for path in paths_in(setting, also_optional=True):
             fact = inquiry.fact(Phrase("Its unit takes its variables from {path}.", path=path), setting.source)
-            yield Fault(Bearing.NAMED, path, "", (fact,), (), only_locates=True)
+            yield Fault(LIKELY, path, "", (fact,), (), only_locates=True)
 
 
 def stopped_processes(inquiry: Inquiry) -> Iterator[Fault]:
@@ -73,6 +74,4 @@ def stopped_processes(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"process": process.name, "node": inquiry.node}
             fact = inquiry.fact(Phrase("ps shows {process} in the state T on {node}.", **words), process.source)
             step = Phrase("Find out what suspended {process} on {node}, and then resume it with SIGCONT.", **words)
-            yield Fault(
-                Bearing.PROVED, process.name, Phrase("its process {process} is suspended", **words), (fact,), (step,)
-            )
+            yield Fault(CERTAIN, process.name, Phrase("its process {process} is suspended", **words), (fact,), (step,))

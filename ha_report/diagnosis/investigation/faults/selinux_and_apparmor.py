@@ -10,13 +10,14 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.service_names import is_one_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_paths import from_the_top, is_below
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _DENIED = when_used(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
@@ -65,7 +66,7 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
         if thing or (is_own and is_vague):
             fault = (_of_apparmor if refusal.access is None else _of_selinux)(inquiry, refusal, thing)
             check = Phrase("No new denials should be listed on {nodes}:", nodes=inquiry.node), system.DENIED_ACCESS
-            yield fault._replace(bearing=Bearing.PROVED if thing else Bearing.NAMED, verify=inquiry.here(*check))
+            yield fault._replace(confidence=CERTAIN if thing else LIKELY, verify=inquiry.here(*check))
 
 
 def _refusal(text: str, source: Source) -> DeniedAccess:
@@ -115,7 +116,7 @@ def _of_apparmor(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> 
         Phrase("Then load that file again:"),
         units.RELOAD_PROFILE.given(file=file),
     )
-    return Fault(Bearing.PROVED, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
+    return Fault(CERTAIN, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
 
 
 def _of_selinux(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> Fault:
@@ -133,7 +134,7 @@ def _of_selinux(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> F
         Phrase("This names the boolean that allows the access, if there is one:"),
         units.WHY_DENIED.given(program=refusal.fields.get("comm")),
     )
-    return Fault(Bearing.PROVED, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
+    return Fault(CERTAIN, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
 
 
 def _selinux_repair(refusal: DeniedAccess, thing: str, node: str) -> Iterator[str]:

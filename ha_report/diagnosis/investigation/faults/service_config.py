@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.investigation.error_classes import OF_NETWORK, subjects_of
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.cluster_config.lookups import configurations
@@ -22,6 +22,7 @@ from ha_report.incident.operations.folded_failures import failures, failures_of_
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.results.finding import Part
 from ha_report.incident.wording.phrases import clock, shortened
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 # An error in one of these is most often about what the program was given.
@@ -117,7 +118,7 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
                 for line in stale
             )
             is_named = any(has_name(message.words, old) for message in inquiry.messages)
-            yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, old, title, parts, tuple(fix))
+            yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
 
 
 def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
@@ -140,7 +141,7 @@ def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
                 else Phrase("{path} differs from that of {peer}", path=path, peer=peer)
             )
             fix = tuple(_as_on_peer(inquiry, peer, each) for each in told)
-            yield Fault(Bearing.NAMED if named else Bearing.NEARBY, path, title, parts, fix, only_locates=not named)
+            yield Fault(LIKELY if named else POSSIBLE, path, title, parts, fix, only_locates=not named)
 
 
 def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
@@ -220,7 +221,7 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
         return None
     if _LEFT_OVER.search(path):
         step = Phrase("Move {path} out of its directory on {node}.", path=path, node=inquiry.node)
-        return Fault(Bearing.NAMED, path, Phrase("it reads the leftover copy {path}", path=path), (), (step,))
+        return Fault(LIKELY, path, Phrase("it reads the leftover copy {path}", path=path), (), (step,))
     file = config_files(inquiry.incident, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.incident, inquiry.node, path)
@@ -231,8 +232,8 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
         fix = inquiry.here(step, repairs.SHOW_LINE.given(line=str(number), path=path))
         if message.errors <= {Error.SYNTAX} and unit_name(inquiry.trouble.agent):
             title = Phrase("it rejects line {line} of {path}", line=number, path=path)
-            return Fault(Bearing.NAMED, path, title, (), fix, only_locates=True)
-        return Fault(Bearing.NAMED, path, "", (), fix)
+            return Fault(LIKELY, path, title, (), fix, only_locates=True)
+        return Fault(LIKELY, path, "", (), fix)
     step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_words(line))
     title = Phrase('it rejects line {line} of {path}, "{text}"', **_words(line))
     if unknown := _UNKNOWN.search(message.words):
@@ -245,7 +246,7 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
             **_words(line),
         )
     parts = *where_set(inquiry, line), *_new_siblings(inquiry, path)
-    return Fault(Bearing.NAMED, path, title, parts, (step,), only_locates=True)
+    return Fault(LIKELY, path, title, parts, (step,), only_locates=True)
 
 
 def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
@@ -282,7 +283,7 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
         for line in named
     )
     parts = tuple(part for line in named for part in where_set(inquiry, line))
-    return Fault(Bearing.NAMED, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+    return Fault(LIKELY, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
 
 
 def _only_includes(line: ConfigLine, folder: str, message: Message) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import repair_file_system, storage, system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import tied_to
 from ha_report.incident.cluster_config.lookups import agent_type, resource_of
@@ -21,6 +21,7 @@ from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import STORAGE_ERROR_NOTICED
 from ha_report.incident.wording.phrases import clock
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -94,7 +95,7 @@ def _hanging(
         inquiry.fact(Phrase("A process that waits for I/O cannot be killed, so a longer timeout does not help."))
     )
     yield Fault(
-        Bearing.PROVED if blocked or resource.id == inquiry.resource else Bearing.NAMED,
+        CERTAIN if blocked or resource.id == inquiry.resource else LIKELY,
         words["device"],
         title,
         tuple(parts),
@@ -206,5 +207,5 @@ def _fault(
     is_reported = inquiry.reports(Error.READ_ONLY) or any(_OF_DEVICE.search(each.words) for each in inquiry.messages)
     is_sure = is_reported or (ended is not None and resource.id == inquiry.resource)
     # multipath and DRBD hide the errors of one path or disk.
-    bearing = Bearing.PROVED if is_sure else Bearing.NAMED if ended else Bearing.NEARBY
-    return Fault(bearing, disk or device, title, tuple(parts), fix, kind="storage")
+    confidence = CERTAIN if is_sure else LIKELY if ended else POSSIBLE
+    return Fault(confidence, disk or device, title, tuple(parts), fix, kind="storage")

@@ -41,6 +41,7 @@ from ha_report.incident.operations.folded_failures import failures as all_failur
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 
@@ -88,12 +89,12 @@ def _no_route_proof(attempt: Attempt) -> str | None:
         return None
     is_shown, is_free = attempt.kind in OF_ROUTE, attempt.parameters is not None and needs_route(attempt.parameters)
     if NO_ROUTE.search(attempt.messages):
-        return "certain" if is_shown or is_free else "likely"
+        return CERTAIN if is_shown or is_free else LIKELY
     if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
         return None
     if FINDIF.search(attempt.messages):
-        return "certain" if is_shown else "likely"
-    return "likely" if is_shown else None
+        return CERTAIN if is_shown else LIKELY
+    return LIKELY if is_shown else None
 
 
 def _has_only_result(attempt: Attempt) -> bool:
@@ -131,7 +132,7 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Finding:
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
     return Finding(
-        confidence="certain" if any(_no_route_proof(attempt) == "certain" for attempt in attempts) else "likely",
+        confidence=CERTAIN if any(_no_route_proof(attempt) == CERTAIN for attempt in attempts) else LIKELY,
         title=failure_title(failures, lack),
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
@@ -184,7 +185,7 @@ def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
     first = attempts[0]
     on = first.node
     why = Finding(
-        confidence="possible",
+        confidence=POSSIBLE,
         title=Phrase(
             "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
             resource=first.failure.resource,
@@ -228,7 +229,7 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
             proof = (line for fault in faults for line in fault.parts[0].proof)
             yield Finding(
                 severity="warning",
-                confidence="certain" if faults[0].rc else "likely",
+                confidence=CERTAIN if faults[0].rc else LIKELY,
                 title=Phrase(
                     "{resource} would fail to start on {nodes}: {lack}, and {unset} is not set",
                     resource=resource.id,
@@ -288,7 +289,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
     )
     is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
     why = Finding(
-        confidence="certain" if is_sure else "likely",
+        confidence=CERTAIN if is_sure else LIKELY,
         title=failure_title(failures, lack),
         parts=parts,
         evidence=quotes(incident, sources),

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.ip_addresses import addresses, segment_of
 from ha_report.incident.cluster_config.lookups import parameters_of
@@ -28,6 +28,7 @@ from ha_report.incident.nodes.node_network import (
 )
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -78,7 +79,7 @@ def _only(
     segment = segment_of(incident, address, resource.parameters)
     return Finding(
         severity="warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "{address} of {resource} is the only address on {places}",
             address=address,
@@ -150,7 +151,7 @@ def _unreachable(
 ) -> Finding:
     name = bare_name(interface.name)
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but its interface {name} there {state}: {address} cannot be"
             " reached",
@@ -203,7 +204,7 @@ def _disagreement(
     # A single file may lack a line, but two files that agree are a proof.
     files = {held.source.file for held in network.addresses}
     return Finding(
-        confidence="certain" if shown and len(files) > 1 else "likely",
+        confidence=CERTAIN if shown and len(files) > 1 else LIKELY,
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
             resource=resource.id,
@@ -249,7 +250,7 @@ def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
     )
     return Finding(
         severity="warning",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "{resource} started on {node}, but its address was not announced to the network (rc {rc}): other hosts may"
             " still send to the old node",

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.ip_addresses import addresses, is_address, is_gone, other_stopped, sharing
 from ha_report.incident.cluster_config.lookups import configurations, multi_node_resources, parameters_of
@@ -23,6 +23,7 @@ from ha_report.incident.operations.folded_failures import agent_message, lines_o
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -79,7 +80,7 @@ def _why_shared(
     stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and stop.resource in names]
     others = listed(resource.id for resource in several if resource.id != failures[0].resource)
     return Finding(
-        confidence="certain" if stops else "likely",
+        confidence=CERTAIN if stops else LIKELY,
         title=failure_title(
             failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
         ),
@@ -144,7 +145,7 @@ def _will_fail(incident: Incident, address: str, several: list[ConfiguredResourc
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes)
     return Finding(
         severity="error" if twice else "warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "{resources} are configured with the same address {address}",
             resources=listed(resource.id for resource in several),
@@ -173,7 +174,7 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
     nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
     why = Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "{resource} could not start{where}: another host answers for {address}",
             resource=first.resource,
@@ -209,7 +210,7 @@ def _on_two(
 ) -> Finding:
     nodes = listed(network.node for network, _ in places)
     return Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes
         ),

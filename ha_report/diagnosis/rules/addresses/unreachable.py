@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import addresses
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -13,6 +13,7 @@ from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed, plural
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 _SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
@@ -44,7 +45,7 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
     ]
     return Finding(
         severity="notice",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "Seen from {node}, {target}{of} did not answer for about {seconds} s: {pings} lost (icmp_seq {numbers})",
             node=node or Phrase("outside"),
@@ -117,7 +118,7 @@ def _outside(incident: Incident, resource: str, node: str, held: Address, others
     meant = [text for text in _slips(held.address) if any(_is_in(text, address) for address in others)]
     return Finding(
         severity="error" if meant else "warning",
-        confidence="likely" if meant else "possible",
+        confidence=LIKELY if meant else POSSIBLE,
         title=Phrase(
             "{resource} is most likely unreachable: {address} is up on {interface} of {node}, whose network is"
             " {networks}",

@@ -28,6 +28,7 @@ from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -96,7 +97,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
-    companions = [] if found.proof == "certain" else [*_companion(incident, problem)]
+    companions = [] if found.proof == CERTAIN else [*_companion(incident, problem)]
     proof = (*problem.events[:_QUOTED], problem.events[-1], *problem.consequences[:_QUOTED], problem.restarted)
     draft = Finding(
         severity=problem.severity,

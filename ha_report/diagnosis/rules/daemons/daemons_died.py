@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
 from ha_report.diagnosis.findings.from_failures import joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
@@ -29,6 +29,7 @@ from ha_report.incident.operations.folded_failures import result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -85,7 +86,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
         *(loss.fact for loss in losses if loss.fact.id),
     ]
     return Finding(
-        confidence="certain" if any(event.kind == "oom-kill" for event in again) else OPEN_CAUSE,
+        confidence=CERTAIN if any(event.kind == "oom-kill" for event in again) else CAUSE_UNKNOWN,
         title=Phrase.counted(
             "{daemon} on {node} died{signal}",
             "{daemon} on {node} died{signal} {count} times",
@@ -200,7 +201,7 @@ def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Even
     daemons = listed(dict.fromkeys(daemon for _, daemon, _ in hits))
     parameters = parameters_of(incident, name) or {}
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "The agent of {resource} killed the cluster software on {node}: {daemons}",
             node=node,

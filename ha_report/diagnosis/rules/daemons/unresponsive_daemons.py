@@ -6,7 +6,7 @@ Source: docs/bundle.md for the manifest.
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import collected_nodes, machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.history.last_state import has_stopped_cluster, is_node_up
@@ -14,6 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import CollectedNode, RunningProcess
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
@@ -55,7 +56,7 @@ def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
 def _frozen_finding(incident: Incident, node: str | None, process: RunningProcess) -> Finding:
     where = node or Phrase("the node")
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
         cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
         node=node,
@@ -76,7 +77,7 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[
     ]
     waits = Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it."))
     return Finding(
-        confidence=OPEN_CAUSE if lines else "likely",
+        confidence=CAUSE_UNKNOWN if lines else LIKELY,
         title=Phrase.counted(
             "{daemon} is not responding on {node}: commands that need it hang",
             "{daemon} are not responding on {node}: commands that need them hang",

@@ -14,6 +14,7 @@ from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -47,7 +48,7 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
     target, victim, device = result.node or "", loss.node, resource_of(incident, name)
     words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
     return Finding(
-        confidence="certain" if plugs[target] == victim else "likely",
+        confidence=CERTAIN if plugs[target] == victim else LIKELY,
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
         parts=(

@@ -12,7 +12,6 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, until_fenced
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import row_for
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
@@ -40,6 +39,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
@@ -80,7 +80,7 @@ def _broken(incident: Incident, failures: list[Failure]) -> Finding:
     slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     return Finding(
-        confidence=OPEN_CAUSE if words else "likely",
+        confidence=CAUSE_UNKNOWN if words else LIKELY,
         title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
         cause=_DISK_AWAY if slow_disk else "",
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
@@ -170,7 +170,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
     confirm = tuple(confirm_off(incident, target)) if target else ()
     draft = Finding(
         severity="warning" if complete else "error",
-        confidence="likely",
+        confidence=LIKELY,
         title=title_for(answer_of(trouble)),
         parts=tuple(_without_result(incident, target)),
         resource=device,
@@ -180,7 +180,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
         remedy=(*repair(incident, device, target), *confirm),
         verify=(fence_devices_now(incident), watch(incident)),
     )
-    yield with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence="likely")
+    yield with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence=LIKELY)
 
 
 def _reporter(incident: Incident, device: str | None, program: str | None) -> str:
@@ -237,7 +237,7 @@ def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Findi
     )
     impact = Phrase("The cluster will not start any resource there that needs this access.")
     draft = Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=title_for(answer_of(trouble) or event.reason),
         parts=(Part(Aspect.CAUSE, what), Part(Aspect.MEANING, impact)),
         node=event.node,

@@ -17,7 +17,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
 from ha_report.incident.facts.episodes import boot_from, fact_of_boot, fencing_told_by
@@ -27,6 +27,7 @@ from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, worked
 from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -51,7 +52,7 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
 def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("{node} was back before its fencing was confirmed, and stopped its cluster services", **words),
         cause=Phrase("It was notified that {by} had fenced it only after its boot.", **words),
         parts=(*fact_parts(incident, [fact_of_boot(incident, boot)]), _STAYS_STOPPED),
@@ -119,7 +120,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
     start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
-        confidence="certain" if storage else OPEN_CAUSE,
+        confidence=CERTAIN if storage else CAUSE_UNKNOWN,
         title=Phrase(
             "{node} was fenced but not powered off: it kept running, and stopped its cluster services when it was"
             " notified",

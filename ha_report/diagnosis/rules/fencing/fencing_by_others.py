@@ -14,6 +14,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -66,7 +67,7 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
     for event in broken_handlers(incident):
         yield Finding(
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase(
                 "DRBD on {node} could not fence its peer: its fence-peer handler cannot be run",
                 node=event.writer,
@@ -91,7 +92,7 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
     """Return the finding that a name was to be fenced that no node has."""
     return Finding(
         severity="warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "A manual attempt to fence {name} failed: the cluster has no node with that name", name=fencing.node
         ),

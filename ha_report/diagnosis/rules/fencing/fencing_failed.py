@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of, until_fenced, with_reason
 from ha_report.diagnosis.findings.from_failures import joined
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rank_of, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import DeviceAttempt, device_attempts, given_up, stated_reason
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_devices,
@@ -57,6 +57,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -103,7 +104,7 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
         if fencing.done and lines and not is_online(incident, fencing.node):
             yield Finding(
                 severity="warning",
-                confidence="likely",
+                confidence=LIKELY,
                 title=Phrase("{node} was fenced but not powered back on: it may still be off", node=fencing.node),
                 cause=Phrase("The device did not confirm in time that the machine was back on."),
                 node=fencing.node,
@@ -171,7 +172,7 @@ def _verdict(incident: Incident, attempt: DeviceAttempt) -> Finding:
     is_for_tests = not has_answer(incident, trouble) and type_for_tests(incident, device)
     after = tuple(_more_time(incident, attempt))
     draft = Finding(
-        confidence="likely" if why is None or device is None else "certain" if is_for_tests else OPEN_CAUSE,
+        confidence=LIKELY if why is None or device is None else CERTAIN if is_for_tests else CAUSE_UNKNOWN,
         title=why or "",
         parts=tuple(_history_of_device(incident, attempt)),
         resource=device,
@@ -202,7 +203,7 @@ def _of_levels(verdicts: list[Finding]) -> Finding:
     ]
     return first._replace(
         confidence=max(
-            (verdict.confidence for verdict in verdicts), key=lambda each: (rank_of(each), each == OPEN_CAUSE)
+            (verdict.confidence for verdict in verdicts), key=lambda each: (finding_rank(each), each == CAUSE_UNKNOWN)
         ),
         title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),

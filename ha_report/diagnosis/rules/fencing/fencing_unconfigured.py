@@ -27,7 +27,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, id
 from ha_report.diagnosis.findings.from_failures import clean_up, joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import (
     configurations,
     is_disabled,
@@ -60,6 +60,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -129,7 +130,7 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
     corrections = tuple(step for device in unusable for step in device.remedy)
     return Finding(
         severity="warning" if would_fail else "notice",
-        confidence="certain" if would_fail else OPEN_CAUSE,
+        confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
         title=headline(incident, failed, Phrase("no fence device was available")),
         cause=Phrase.joined(_cause([], unusable)),
         node=fencing.node,
@@ -154,7 +155,7 @@ def _cannot_fence(
     unusable = _unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
-        confidence="certain" if none_at_all else OPEN_CAUSE if refused else "likely",
+        confidence=CERTAIN if none_at_all else CAUSE_UNKNOWN if refused else LIKELY,
         title=_title(node, none_at_all=none_at_all),
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
         cause=Phrase.joined(_cause(silent, unusable)),
@@ -217,7 +218,7 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
     nodes = listed(departure.node for departure in lost)
     return Finding(
         severity="warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase.counted(
             "{nodes} was lost, and fencing is off: resources may have run on two nodes at once",
             "{nodes} were lost, and fencing is off: resources may have run on two nodes at once",
@@ -242,7 +243,7 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
 def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
     source = property_source(incident, "fencing-enabled", "stonith-enabled")
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase.counted(
             "{resources} is not started: fencing is on, and no fence device is configured",
             "{resources} are not started: fencing is on, and no fence device is configured",
@@ -340,7 +341,7 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
         else Phrase("GFS2, OCFS2 and shared volume groups hang: {why}", why=why)
     )
     yield Finding(
-        confidence=OPEN_CAUSE if is_implied else "certain" if refused and is_off else "likely",
+        confidence=CAUSE_UNKNOWN if is_implied else CERTAIN if refused and is_off else LIKELY,
         title=title,
         cause=Phrase(
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"

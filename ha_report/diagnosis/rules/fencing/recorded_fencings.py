@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.episodes import fact_of_fencing
@@ -18,6 +18,7 @@ from ha_report.incident.model.configuration import SbdSlot
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -57,7 +58,7 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
     )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=title,
         cause=Phrase.joined([Phrase("{sender} fenced it.", sender=held[0].sender or Phrase("Another node")), mode]),
         node=node,
@@ -99,7 +100,7 @@ def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
     fact = fact_of_fencing(incident, fencing)
     return Finding(
         severity="notice" if fencing.client else "warning",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=headline(incident, fact),
         claim=Claim(facts=ids_of(fact)),
         parts=(

@@ -25,7 +25,6 @@ from ha_report.diagnosis.reason_chain.obstacles import (
     is_stated,
     obstacles,
 )
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.why.remedies import is_after_failure
 from ha_report.files.safe_regex import when_used
@@ -46,6 +45,7 @@ from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.pasted import state_of
 from ha_report.placement.reasons.reason import links_of
 from ha_report.times import utc
@@ -80,12 +80,12 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[s
 
 def finding_on_obstacles(incident: Incident, names: list[str], found: Obstacles) -> Finding:
     """Return the finding whose title joins the stopped resources to the root of their chain."""
-    why, confidence = _summary(incident, found), "certain" if is_stated(found) else "likely"
+    why, confidence = _summary(incident, found), CERTAIN if is_stated(found) else LIKELY
     sources: list[Source | None] = []
     if found.roots[0].kind == "health":
         sources.append(property_source(incident, "node-health-strategy"))
         if not properties_of(incident):  # without node-health-strategy, health has no effect
-            why, confidence = Phrase("most likely because {why}", why=why), "likely"
+            why, confidence = Phrase("most likely because {why}", why=why), LIKELY
     finding = not_started(
         incident,
         names,
@@ -133,7 +133,7 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
         ]
         yield Finding(
             severity="warning" if any(_bans_where_it_runs(incident, name, row) for row in rows) else "notice",
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase(
                 "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
             ),
@@ -183,7 +183,7 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
         seen.add((name, event.node))
         yield Finding(
             severity="warning",
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase("{name} is banned from {node} because it failed there too often", name=name, node=event.node),
             cause=Phrase(
                 "The cluster will not start it there until a clean-up. These files do not show how it failed."
@@ -207,7 +207,7 @@ def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iter
         for clone in constraint.resources[:1]:
             yield Finding(
                 severity="warning",
-                confidence="certain",
+                confidence=CERTAIN,
                 title=Phrase(
                     "{clone} cannot fail over to every node: the constraint {constraint} forbids its promotion there",
                     clone=clone,

@@ -9,7 +9,6 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.reason_chain.origins import missing_votes
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
 from ha_report.incident.cluster_config.lookups import known_nodes, property_source, serves, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
@@ -33,6 +32,7 @@ from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -52,7 +52,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
     yield Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=some(nodes)),
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed."),
         resource=down[0] if down else None,
@@ -81,7 +81,7 @@ def not_running(incident: Incident) -> Iterator[Finding]:
     nodes = [file.node for file in answers if file.node]
     where = listed(nodes) if nodes else Phrase("the node that was queried")
     yield Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase("The cluster is not running on {nodes}", nodes=where),
         cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
         node=nodes[0] if len(nodes) == 1 else None,
@@ -132,7 +132,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             resources=some(failed),
         )
         cause = Phrase.joined([cause, again])
-    confidence = "certain" if lines else "likely"
+    confidence = CERTAIN if lines else LIKELY
     if names := [*stopped, *failed]:
         yield not_started(incident, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
     else:
@@ -286,7 +286,7 @@ def _nodes_that_wait(incident: Incident) -> Iterator[Finding]:
     last = {event.writer: event for event in _waiting_events(incident) if event.writer}
     for node, event in last.items():
         yield Finding(
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase("{node} has no quorum: it is waiting until it has seen all nodes of the cluster", node=node),
             cause=Phrase(
                 "corosync has {votes} of {expected} votes there. At startup it waits until it has seen all nodes once"

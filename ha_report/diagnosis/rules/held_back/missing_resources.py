@@ -18,6 +18,7 @@ from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.placement.reasons.pasted import bans_on
 from ha_report.translation import Phrase
 
@@ -34,7 +35,7 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
     )
     yield Finding(
         severity="warning" if hidden.missing > hidden.disabled else "notice",
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase.counted(
             "{count} of {all} resource instances is not running, and the status does not name it",
             "{count} of {all} resource instances are not running, and the status does not name them",
@@ -74,7 +75,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
             continue
         finding = Finding(
             severity="warning",
-            confidence="likely",
+            confidence=LIKELY,
             title=Phrase(
                 "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
                 resource=name,
@@ -99,7 +100,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
 def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:
     """Return the finding with the constraints that keep the replica from its nodes."""
     return finding._replace(
-        confidence="certain",
+        confidence=CERTAIN,
         cause="",
         parts=bans.parts(incident, finding.title),
         evidence=(*quotes(incident, bans.sources(bans.roots)), *finding.evidence),

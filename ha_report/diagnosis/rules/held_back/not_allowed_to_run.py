@@ -59,6 +59,7 @@ from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed
@@ -135,7 +136,7 @@ def _as_configured(incident: Incident) -> Iterator[Finding]:
         root, state = roots[names[0]], latest(incident)
         yield Finding(
             severity="notice",
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase.counted(
                 "{names} is stopped as configured: {why}",
                 "{names} are stopped as configured: {why}",
@@ -187,7 +188,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
         return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
         severity="notice",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase.counted(
             "{names} is stopped because {why}",
             "{names} are stopped because {why}",
@@ -223,7 +224,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     cause, lines = _hint(incident, stopped[0])
     yield Finding(
         severity="error" if is_everything else "warning",
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase("{what}, though no operation is listed as failed", what=what),
         cause=cause,
         resource=stopped[0],
@@ -266,7 +267,7 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
             fence_devices_now(incident),
             fencing_history(incident),
         ),
-        confidence="likely",
+        confidence=LIKELY,
     )
 
 
@@ -280,7 +281,7 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
     naming = constraints_on(incident, name)
     yield Finding(
         severity="warning",
-        confidence="likely" if naming else "possible",
+        confidence=LIKELY if naming else POSSIBLE,
         title=Phrase("{name} is not started: no node is eligible to run it", name=name),
         cause=Phrase(
             "Nothing failed. These constraints refer to it: {constraints}.",

@@ -21,6 +21,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed, some
 from ha_report.incident.wording.statements import holds
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -38,7 +39,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
     state = statement.text if statement else Phrase("{node} is in standby", node=node)
     return Finding(
         severity="notice",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("{state}: no resources can run there", state=state),
         cause=_why_in_standby(incident, node, by_failure=by_failure),
         node=node,
@@ -108,7 +109,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     yield Finding(
         severity="error" if down else "notice",
         claim=Claim(resources=tuple(down)),
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase.counted(
             "{resources} is down and is not being restarted: the whole cluster is in maintenance",
             "{resources} are down and are not being restarted: the whole cluster is in maintenance",
@@ -145,7 +146,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
 def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str, ...]) -> Finding:
     """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase(
             "{resources} is not running, though the status shows it as started: the cluster is in maintenance and"
             " monitors nothing",

@@ -11,6 +11,7 @@ from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CERTAIN, Confidence
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -33,7 +34,7 @@ def not_started(
     remedy: tuple[str, ...],
     *,
     node: str | None = None,
-    confidence: str = "certain",
+    confidence: Confidence = CERTAIN,
     lacks_quorum: bool = False,
 ) -> Finding:
     """Return the finding "vip and app are not started: ..."."""

@@ -21,6 +21,7 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
@@ -60,7 +61,7 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
             setting = _unmanaged(incident, resource.id, _line_of_meta(incident, resource))
             yield Finding(
                 severity="warning",
-                confidence="certain",
+                confidence=CERTAIN,
                 title=Phrase(
                     "{resource} is not managed: the cluster neither starts nor recovers it", resource=resource.id
                 ),
@@ -124,7 +125,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
     )
     yield Finding(
         severity="error" if stopping else "warning",
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase(
             "{nodes} cannot finish shutting down: {resources} is running there and is not managed",
             nodes=nodes,

@@ -31,6 +31,7 @@ from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed
 from ha_report.translation import Phrase
@@ -59,7 +60,7 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
         is_meant = found.roots[0].kind == "not-to-be-promoted" and not following
         yield Finding(
             severity="notice" if is_meant else "error",
-            confidence="likely",
+            confidence=LIKELY,
             title=longer if len(longer) <= LONGEST_HEADLINE else title,
             parts=found.parts(incident, title),
             resource=name,
@@ -135,7 +136,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             resource=name,
         )
         yield Finding(
-            confidence="likely",
+            confidence=LIKELY,
             title=title + _waiting_for_one(following) + (also if unrelated else ""),
             cause=cause + _forbidden(bars) + _may_have_newer_data(offline),
             resource=name,
@@ -224,7 +225,7 @@ def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         ticket = next((name for name in found.groups() if name), "") if found else ""
         yield Finding(
             severity="warning",  # the other site of a geo cluster has no ticket, either
-            confidence="likely",
+            confidence=LIKELY,
             title=Phrase.counted(
                 "{resources} is not started: it needs the ticket {ticket}",
                 "{resources} are not started: they need the ticket {ticket}",

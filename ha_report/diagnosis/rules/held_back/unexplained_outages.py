@@ -12,6 +12,7 @@ from ha_report.incident.history.last_state import is_down_now, whereabouts
 from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest
 from ha_report.translation import Phrase
 
@@ -37,5 +38,5 @@ def _without_obstacle(incident: Incident, names: list[str]) -> Finding:
     why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
     proof = quotes(incident, whereabouts(incident, names[0]).sources[:1])
     steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(incident)
-    finding = not_started(incident, names, why, "", proof, steps, confidence="likely")
+    finding = not_started(incident, names, why, "", proof, steps, confidence=LIKELY)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))

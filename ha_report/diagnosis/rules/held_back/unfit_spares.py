@@ -11,6 +11,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cib_at_time import latest
 from ha_report.placement.reasons.reason import Reason
@@ -54,7 +55,7 @@ def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding
     title = Phrase("{subject}: {why}", subject=subject, why=root_clauses(chains)[0])
     return Finding(
         severity="warning",
-        confidence="likely",
+        confidence=LIKELY,
         title=title,
         parts=found.parts(incident, title),
         node=reasons[0].node,

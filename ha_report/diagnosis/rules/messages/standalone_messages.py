@@ -34,6 +34,7 @@ from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.base import lone_reports
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -99,7 +100,7 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     names = {name: str(value) for name in _NAMED if (value := getattr(event, name))}
     draft = Finding(
         severity=row.severity,
-        confidence="likely",
+        confidence=LIKELY,
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),

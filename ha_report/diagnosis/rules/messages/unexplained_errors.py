@@ -27,6 +27,7 @@ from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Pa
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import clean, listed
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -138,7 +139,7 @@ def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
     """Return the answer for somebody who pasted only errors that name no cause."""
     return Finding(
         severity="notice",
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase("This error does not explain an outage: {words}", words=bare_message(events[0].text)),
         cause=Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
         node=events[0].writer,
@@ -161,7 +162,7 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     rows = {node: [row for row in daemon_symptoms() if row.id in reported] for node, reported in symptoms.items()}
     errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
     subjects = {base_name(finding.resource or "") for finding in errors}
-    solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == "certain"}
+    solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == CERTAIN}
     shapes = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
     for event, shape in _errors(incident).items():
         is_reaction = base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
@@ -225,7 +226,7 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
     others = (each.first for each in complaints[1:_QUOTED] if each.first.message != first.message)
     return Finding(
         severity="warning",
-        confidence="possible",
+        confidence=POSSIBLE,
         claim=Claim(depth=Depth.QUOTATION),
         title=title,
         cause=Phrase("ha-report does not know what these messages mean for the cluster."),
@@ -264,7 +265,7 @@ def _how_often(complaints: list[_Complaint]) -> Iterator[Part]:
 
 def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding on an error that a row of an agent knows, though no failed operation is known."""
-    draft = Finding(confidence="likely", node=line.node, evidence=quotes(incident, [line.source]))
+    draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(incident, [line.source]))
     writer = _writer(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     return investigated(

@@ -13,7 +13,6 @@ from ha_report.diagnosis.findings.from_failures import joined
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import (
@@ -42,6 +41,7 @@ from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import label_of, name_of, node_names
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -88,7 +88,7 @@ def _interface_down(incident: Incident) -> Iterator[Finding]:
         if event.value == "down" and not episodes_during(incident, (time_us, END_OF_TIME)):
             yield Finding(
                 severity="warning",
-                confidence="certain",
+                confidence=CERTAIN,
                 title=Phrase("corosync on {node|this node} reports that its network interface is down", node=node),
                 node=node,
                 time=utc(event.time_us),
@@ -108,7 +108,7 @@ def _without_rings(incident: Incident) -> Iterator[Finding]:
         if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
             continue
         yield Finding(
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase(
                 "corosync on {node} cannot form a cluster: both rings are FAULTY, {interfaces}",
                 node=problem.node or Phrase("this node"),
@@ -150,7 +150,7 @@ def _lost_token(incident: Incident, silence: Silence) -> Finding:
     title = Phrase("{node|This node} lost contact with another node", node=event.writer)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
         cause=Phrase("corosync stopped receiving anything from it."),
         node=event.writer,
@@ -169,7 +169,7 @@ def _no_link(incident: Incident, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
     peer = _peer(incident, event.value or "")
     return Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer),
         parts=(
             Part(Aspect.OPEN, Phrase("These files do not show whether {peer} is down or only cut off.", peer=peer)),
@@ -199,7 +199,7 @@ def _link_down(incident: Incident, same: list[Fact], cut: list[Event]) -> Findin
     last = [report for report in cut if link.lasts and report.writer == link.node][:1]
     return Finding(
         severity="warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=headline(incident, link),
         cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
@@ -247,7 +247,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
     )
     return Finding(
         severity="warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("{node} lost {network}", node=node, network=network),
         cause=Phrase("The kernel reports: {fault}.", fault=card.fault) if card else "",
         parts=(

@@ -16,6 +16,7 @@ from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
@@ -50,7 +51,7 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
 def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
     return Finding(
         severity="warning",
-        confidence="likely",
+        confidence=LIKELY,
         title=title,
         parts=(Part(Aspect.MEANING, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
         node=node,

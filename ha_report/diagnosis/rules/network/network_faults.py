@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_o
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, deciding_timeout
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
 from ha_report.incident.cluster_config.lookups import property_source, serves
@@ -42,6 +42,7 @@ from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, paused, stall_of
 from ha_report.incident.results.finding import Claim, Finding, Topic
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -75,7 +76,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     reports = [departure.reports[0] for departure in partition.departures][:3]
     sources = [*links_lost(incident, partition.begin_us)[:2], *paused(incident, partition)[:1], *reports]
     return why._replace(
-        confidence="certain" if partition.cut_off else "likely",
+        confidence=CERTAIN if partition.cut_off else LIKELY,
         parts=(*why.parts, *fact_parts(incident, links_of_split(incident, partition))),
         node=why.node or next(iter(partition.cut_off), None),
         claim=Claim(
@@ -170,7 +171,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
     outages = (fact for resource in stopped for fact in of_resource(incident, resource, FactKind.DOWN) if fact.lasts)
     return Finding(
         severity="error" if stopped else "warning",
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase.counted(
             "{nodes} cannot reach its ping target: {name} is 0",
             "{nodes} cannot reach their ping target: {name} is 0",
@@ -210,7 +211,7 @@ def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Fin
     names = [fact.resource for fact in outages] + [plan.resource for plan in plans_to_leave(incident, node, time_us)]
     return Finding(
         severity="error" if names else "warning",
-        confidence="certain" if reports else "likely",
+        confidence=CERTAIN if reports else LIKELY,
         claim=Claim(
             resources=tuple(dict.fromkeys(filter(None, names))),
             facts=ids_of(*links, *outages),
@@ -248,7 +249,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
         seconds = max(map(milliseconds, events)) / SECOND_MS
         yield Finding(
             severity="warning",
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=_frozen_text(node or Phrase("The host"), len(events), seconds),
             cause=WHY_FROZEN,
             node=node,

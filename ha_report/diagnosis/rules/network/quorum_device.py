@@ -7,12 +7,13 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.translation import Phrase
 
 
@@ -34,7 +35,7 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
         )
         finding = Finding(
             severity="warning",
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase("The quorum device gives no vote")
             if facts.quorate is False
             else Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),

@@ -22,7 +22,7 @@ from ha_report.diagnosis.advice.absent_nodes import second_link
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import (
     agent_of,
@@ -56,6 +56,7 @@ from ha_report.incident.nodes.partitions import Partition, links_lost, partition
 from ha_report.incident.nodes.stalls import SECOND_MS, milliseconds, paused
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.wording.phrases import listed, some
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -102,7 +103,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
     is_apart = reunion_us(incident, partition) is None
     return Finding(
         severity="warning" if not is_apart and is_stopped_on_all_nodes(incident) else "error",
-        confidence="certain" if names or partition.active_twice_events else "likely",
+        confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
         title=_split_title(incident, split, names),
         cause=Phrase.joined(_split_cause(incident, partition)),
         parts=tuple(fact_parts(incident, links_of_split(incident, partition))),
@@ -234,7 +235,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
             includes_quorum=bool(down),
             facts=ids_of(*(fact for fact in states if fact.lasts)),
         ),
-        confidence="likely" if not separated.mutual else "certain" if has_cause else OPEN_CAUSE,
+        confidence=LIKELY if not separated.mutual else CERTAIN if has_cause else CAUSE_UNKNOWN,
         title=title,
         cause=Phrase.joined(_separation(incident, separated)),
         parts=(

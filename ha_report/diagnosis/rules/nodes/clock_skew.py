@@ -14,6 +14,7 @@ from ha_report.incident.nodes.membership_changes import joint_memberships
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import CLOCKS, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.incident.wording.phrases import plural
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -40,7 +41,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
     )
     return Finding(
         severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
@@ -88,7 +89,7 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
             yield Finding(
                 severity="warning",
-                confidence="likely",
+                confidence=LIKELY,
                 title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
                 if middle < 0
                 else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),

@@ -11,6 +11,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import FileSystem
 from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.translation import Phrase
 
 _FULL_PERCENT = 100
@@ -45,7 +46,7 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         " configuration changes on that node, and they are lost when all nodes restart."
     )
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
         ),

@@ -24,6 +24,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -70,7 +71,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
         claim=Claim(resources=tuple(names), facts=ids_of(*(failed_facts(incident)[failure] for failure in group))),
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "{node} hung: {resources} timed out there together", node=node, resources=listed(names, _MOST_NAMED)
         ),
@@ -177,7 +178,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
         Phrase("It happened in the function {function}.", function=function) if function else "",
     ]
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("The kernel on {node} hit a bug in {part}", node=node, part=part)
         + (Phrase(", in the process {process}", process=named[0][1]) if named else ""),
         cause=Phrase.joined(cause),

@@ -18,6 +18,7 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -55,7 +56,7 @@ def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -
     faults = [event for event in changes if (event.value or "").lower() not in ("up", "gained")]
     reports = [episode.departure.reports[0] for episode in lost[:2]]
     return Finding(
-        confidence="certain" if faults else "likely",
+        confidence=CERTAIN if faults else LIKELY,
         title=headline(incident, quorum, _why(incident, node, period, faults)),
         cause=Phrase(
             "It lost contact with {others} at once. They may be healthy and see each other.",

@@ -14,6 +14,7 @@ from ha_report.incident.lines.status_lines import lines_marking
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 
@@ -24,7 +25,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
         risk = Phrase("The cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name)
         yield Finding(
             severity="warning",
-            confidence="likely",
+            confidence=LIKELY,
             title=Phrase(
                 "{name} is listed twice: it is a member, and an old entry with the id {id} is left over",
                 name=node.name,
@@ -55,7 +56,7 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
     for name in incident.strangers:
         yield Finding(
             severity="notice",
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase(
                 "{name} is listed as offline, but is not a node of this cluster: it is not in corosync.conf", name=name
             ),

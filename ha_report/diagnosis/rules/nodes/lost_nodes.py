@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.diagnosis.findings.from_failures import joined
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import lonely_nodes
 from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, why_outside
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
@@ -41,6 +41,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.incident.wording.statements import began
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -85,7 +86,7 @@ def _lost(incident: Incident, episode: Episode) -> Finding:
         title = loss_headline(incident, episode.fact, None) if finding.claim.is_cause_unknown else finding.title
         parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
         finding = finding._replace(title=title + suspect.clause, parts=parts, remedy=remedy)
-    return finding if _is_unclean(episode) else finding._replace(confidence="likely")
+    return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)
 
 
 def _draft(incident: Incident, episode: Episode) -> Finding:
@@ -96,7 +97,7 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
     results = [fencing.results[0] for fencing in absence.fencings[:1]] if absence else []
     return Finding(
         severity=_severity(episode),
-        confidence=OPEN_CAUSE if _is_unclean(episode) else "likely",
+        confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
         title=_title(incident, episode, quorum),
         resource=episode.node if remote else None,
         node=name_of(episode.node),
@@ -212,7 +213,7 @@ def _fenced(incident: Incident, episode: Episode) -> Finding:
         fact = fact_of_fencing(incident, episode.fenced)
     return Finding(
         severity="notice" if by_hand else "error",
-        confidence="certain" if reason else "likely",
+        confidence=CERTAIN if reason else LIKELY,
         title=headline(incident, fact, Phrase("an administrator requested it") if by_hand else reason),
         cause=_BY_STONITH_ADMIN if is_of_client else "",
         node=episode.node,

@@ -15,6 +15,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -36,7 +37,7 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
 
 def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase("corosync on {node|this node} was stopped while Pacemaker was running", node=stop.writer),
         cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
         node=stop.writer,
@@ -57,7 +58,7 @@ def _shut(incident: Incident, episode: Episode) -> Finding:
         fact = fact._replace(how=Onset.REQUEST.value)
     draft = Finding(
         severity="notice",
-        confidence="certain" if trouble.request else "likely",
+        confidence=CERTAIN if trouble.request else LIKELY,
         title=headline(incident, fact),
         node=episode.node,
         time=utc(departure.proof[0].time_us),

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.findings.fact_sentences import ids_of, until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import lasting_absence
 from ha_report.incident.history.last_state import is_node_up
@@ -20,6 +19,7 @@ from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.membership_changes import other_names
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -68,7 +68,7 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
     )
     return Finding(
         severity="warning",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
         ),
@@ -86,7 +86,7 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
 def _not_formed(incident: Incident) -> Finding:
     nodes = [node.name for node in incident.nodes]
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase(
             "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
         ),
@@ -110,7 +110,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
     finding = Finding(
         severity="warning",
-        confidence="likely" if lost else "possible",
+        confidence=LIKELY if lost else POSSIBLE,
         title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
         parts=() if stopped or silent else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
@@ -132,15 +132,13 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     elif stopped:
         title = Phrase("The cluster was stopped on {name}", name=name)
         cause = Phrase("Its own log shows the cluster daemons shutting down.")
-        return finding._replace(
-            severity="error" if silent else "notice", confidence="certain", title=title, cause=cause
-        )
+        return finding._replace(severity="error" if silent else "notice", confidence=CERTAIN, title=title, cause=cause)
     elif silent:
         title = Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=name)
         cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
     else:
         return finding
-    return finding._replace(severity="error", confidence=OPEN_CAUSE, title=title, cause=cause)
+    return finding._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
 
 
 def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
@@ -155,7 +153,7 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
     )
     is_member = "online" in (node.state or "")
     return Finding(
-        confidence="certain" if devices and not is_member else OPEN_CAUSE,
+        confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
         title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         cause=Phrase(
             "The node is reachable, but the cluster wants to fence it: either a failure there requires fencing, or an"

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice.absent_nodes import look_outside, rejoin
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.machine_endings import (
     loss_headline,
     not_enabled,
@@ -34,6 +34,7 @@ from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_boot
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -85,7 +86,7 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
     fact = _first_fact(incident, end)
     draft = Finding(
         severity="notice",
-        confidence="certain",
+        confidence=CERTAIN,
         title=headline(incident, fact)
         if fact.kind is FactKind.ABSENT
         else _title(incident, fact, Phrase("a clean shutdown")),
@@ -103,7 +104,7 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
     why = Phrase("it crashed, was reset or lost power") if is_logged else Phrase("it went down as a cluster member")
     draft = Finding(
         severity=severity if is_logged else "warning",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=frame.title_for(why),
         parts=(silent_end(incident, end), *why_outside(incident, end)),
         node=node,
@@ -149,7 +150,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
     )
     return Finding(
         severity="error" if outside.disabled and down_resources(incident) else "warning",
-        confidence=OPEN_CAUSE if not outside.disabled else "certain" if boot else "likely",
+        confidence=CAUSE_UNKNOWN if not outside.disabled else CERTAIN if boot else LIKELY,
         title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
         parts=(
             *(_before_boot(incident, boot, request) if boot else ()),

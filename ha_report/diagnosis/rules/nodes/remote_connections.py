@@ -8,13 +8,14 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import cluster_daemons
 from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.translation import Phrase
 
 
@@ -34,7 +35,7 @@ def _why(incident: Incident, group: list[Failure]) -> Finding:
     words = bare_message(logged[0].text if logged else first.reason or "")
     also_failed = Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
     return Finding(
-        confidence="likely" if logged else OPEN_CAUSE,
+        confidence=LIKELY if logged else CAUSE_UNKNOWN,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
         if first.operation == "start"
         else Phrase("The cluster lost its connection to the remote node {node}", node=node),

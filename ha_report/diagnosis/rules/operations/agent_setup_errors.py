@@ -39,6 +39,7 @@ from ha_report.incident.operations.folded_failures import agent_message, lines_o
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
 from ha_report.translation import Phrase
 
@@ -110,7 +111,7 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     path = _path(first.agent)
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=failure_title(
             failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
         ),
@@ -188,7 +189,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         what = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
     return Finding(
-        confidence="certain" if (absent or no_agent) and not other else "likely",
+        confidence=CERTAIN if (absent or no_agent) and not other else LIKELY,
         title=failure_title(failures, absent or what),
         cause=cause,
         parts=(*outcome, *(what_may_be_missing(incident, first) if is_open else ())),
@@ -330,7 +331,7 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     resource = resource_of(incident, first.resource)
     source = resource.parameter_sources.get(named[0] if named else "", resource.source) if resource else None
     return Finding(
-        confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
+        confidence=POSSIBLE if blind else CERTAIN if named and named[0] != "a parameter" else LIKELY,
         title=failure_title(failures, fault),
         cause=""
         if reason and not named

@@ -19,7 +19,7 @@ from ha_report.diagnosis.findings.from_failures import (
 )
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import failed_alike, meaning_of, steps_of
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
@@ -31,6 +31,7 @@ from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.incident.tolerances import CLOCKS, STOP_AFTER_DEMOTE
 from ha_report.incident.troubles import from_failures
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 _OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
@@ -131,7 +132,7 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that an instance runs, but not in the role that the cluster gave it."""
     first = failures[0]
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=failure_title(failures, _STATES["monitor", first.rc]),
         cause=Phrase(
             "It works, but its role was changed outside the cluster. Alternatively, it was already running in this role when the cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts it, which interrupts the service."
@@ -152,7 +153,7 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
 def _by_hand(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=Phrase(
             "{resource} was declared failed by hand{where} (crm_resource --fail)",
             resource=failures[0].resource,
@@ -207,7 +208,7 @@ def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: b
     clause = reason or state or (answer and answer.title)
     is_bare = clause is None and is_last_resort
     return Finding(
-        confidence="possible" if is_bare or (is_last_resort and not first.agent_type) else _confidence(first, reason),
+        confidence=POSSIBLE if is_bare or (is_last_resort and not first.agent_type) else _confidence(first, reason),
         title=failure_title(failures, clause or _result(first)),
         cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
         parts=(*(failed_alike(incident, first) if is_bare else ()),),
@@ -228,8 +229,8 @@ def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: b
 def _confidence(failure: Failure, reason: str | None) -> str:
     """Return the confidence in an agent's reason: that for a stop or a change of role proves that these failed."""
     if reason is None or not is_complete(failure) or failure.operation not in ("stop", "promote", "demote"):
-        return "likely"
-    return "certain" if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION else OPEN_CAUSE
+        return LIKELY
+    return CERTAIN if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION else CAUSE_UNKNOWN
 
 
 def _result(failure: Failure) -> str:

@@ -5,7 +5,7 @@ from itertools import takewhile
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -15,6 +15,7 @@ from ha_report.incident.operations.haresources import FailedScript, failed_scrip
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -62,7 +63,7 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         remedy=reason.remedy if "resource-script-not-compliant" in kinds else (*reason.remedy, restart),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
-    if reason.confidence == "certain" or not failed.complaints:
+    if reason.confidence == CERTAIN or not failed.complaints:
         return draft
     trouble = from_failures.of_reports(
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
@@ -80,7 +81,7 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
         return _missing_program(_what(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2])
     if any(_NO_SCRIPT in event.text for event in failed.results):
         return Finding(
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
             cause=Phrase(
                 "haresources names it, but neither /etc/ha.d/resource.d nor /etc/init.d has a script of that name."
@@ -107,7 +108,7 @@ def _printed(incident: Incident, failed: FailedScript) -> list[str]:
 def _stopped_already(failed: FailedScript, node: str) -> Finding:
     """Return that a script answered the stop of a stopped service with an error, which LSB forbids."""
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "The script {script} on {node} returned an error when it was asked to stop, though {script} was already stopped",
             script=failed.name,
@@ -140,7 +141,7 @@ def _missing_program(what: str, node: str, program: str) -> Finding:
     package = _PACKAGES.get(program)
     named = Phrase("the package {package}", package=package) if package else Phrase("the package that provides it")
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=Phrase(
             "{what} failed on {node}: the program {program} is not installed there",
             what=what,
@@ -170,7 +171,7 @@ def _other(incident: Incident, failed: FailedScript, node: str) -> Finding:
         title=Phrase("{what} failed on {node}: {reason}", **named),
         cause=Phrase("The resource script {script} reports it.", script=failed.name),
         remedy=(read_log, cluster_daemons.HEARTBEAT_LOG),
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
     )
 
 

@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.from_explanation import FindingFrame, investig
 from ha_report.diagnosis.findings.from_failures import clean_up, joined
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
@@ -27,6 +27,7 @@ from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.tolerances import START_SETTLED
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
@@ -107,7 +108,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     has_lead = bool(leads_of(incident, trouble))
     search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
             resource=resource,

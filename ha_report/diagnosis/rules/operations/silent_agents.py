@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import Command, kernel_log, look_closer, service
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import file_rank, quotes
@@ -29,6 +29,7 @@ from ha_report.incident.operations.run_events import logged_for_run, logged_with
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FAILURES_TOGETHER
 from ha_report.incident.wording.phrases import some_of
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
@@ -89,7 +90,7 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
     first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
     memory = logged_with_result(incident, first, "oom-kill")[:1]
     return Finding(
-        confidence=OPEN_CAUSE if signal else "likely",
+        confidence=CAUSE_UNKNOWN if signal else LIKELY,
         title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
         if signal
         else failure_title(failures, Phrase("its agent was killed by a signal")),
@@ -149,7 +150,7 @@ def _ended_run(incident: Incident, failure: Failure) -> Event | None:
 def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
     first, runs = failures[0], [run for failure in failures if (run := _ended_run(incident, failure))]
     return Finding(
-        confidence="likely",
+        confidence=LIKELY,
         title=failure_title(
             failures, Phrase("its agent returned {answer} without a message", answer=answer_text(first))
         ),

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import check, look_again, system, watch
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
@@ -13,6 +13,7 @@ from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -35,7 +36,7 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
     finding = Finding(
         severity="error" if found.twice is not None or found.on_several else "warning",
-        confidence="likely" if found.created is None else OPEN_CAUSE if found.on_several else "certain",
+        confidence=LIKELY if found.created is None else CAUSE_UNKNOWN if found.on_several else CERTAIN,
         title=Phrase(
             "{resource} was up on {nodes} before the cluster started it{twice}",
             resource=found.resource,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import of_resource
@@ -23,6 +23,7 @@ from ha_report.incident.operations.stale_failures import StaleFailure, stale_fai
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -41,7 +42,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         lines = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
         said = [(line, words_in(line)) for line in lines]
         yield Finding(
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
             cause=Phrase(
                 "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
@@ -75,7 +76,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
     failure = stale.failure
     return Finding(
         severity="notice",
-        confidence="certain" if stale.since is not None else "likely",
+        confidence=CERTAIN if stale.since is not None else LIKELY,
         title=Phrase(
             "{resource} has recovered on {node}, but its failed {operation} is still listed",
             resource=failure.resource,
@@ -149,7 +150,7 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         yield Finding(
-            confidence=OPEN_CAUSE,
+            confidence=CAUSE_UNKNOWN,
             title=Phrase(
                 "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
             )

@@ -16,7 +16,7 @@ from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, f
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.service_endings import request_to_end
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, Change
@@ -35,6 +35,7 @@ from ha_report.incident.results.finding import Finding
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _KILLED = when_used(
@@ -122,7 +123,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
     doubts = [*_other_reasons(incident, first, address, node)]
     said = [Phrase("At that time the log says: {line}.", line=words_of(line)) for line in lines[:1]]
     return Finding(
-        confidence="certain" if last is not None and not (doubts or shared) else "likely",
+        confidence=CERTAIN if last is not None and not (doubts or shared) else LIKELY,
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
             resource=first.resource,
@@ -185,7 +186,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
     how = _how(lines) or (_TOLD if request or command else None)
     is_open = how == _CRASHED or (how in (_STOPPED, _TOLD) and not command)  # why it crashed, or who stopped it
     return Finding(
-        confidence="likely" if how is None or not of_service else OPEN_CAUSE if is_open else "certain",
+        confidence=LIKELY if how is None or not of_service else CAUSE_UNKNOWN if is_open else CERTAIN,
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
             resource=first.resource,

@@ -10,7 +10,7 @@ from functools import partial
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
 from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import resource_of
@@ -27,6 +27,7 @@ from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.troubles import from_failures
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.translation import Phrase
 
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
@@ -67,7 +68,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
     more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
     return Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase(
             "{resource} {attempted}{where}: the {operation} timed out{after}",
             resource=first.resource,

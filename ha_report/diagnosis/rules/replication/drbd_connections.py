@@ -19,6 +19,7 @@ from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.folded_failures import sources_of
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _BEHIND = ("Outdated", "Inconsistent")
@@ -46,7 +47,7 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     current = [side for side in sides if side[1].disk == "UpToDate"]
     behind = [side for side in sides if side[1].disk in _BEHIND]
     return Finding(
-        confidence="certain" if detected else "likely",
+        confidence=CERTAIN if detected else LIKELY,
         title=Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
         if detected
         else Phrase(

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import storage
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections
-from ha_report.diagnosis.rule_definition import OPEN_CAUSE, rule
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_node_up
@@ -18,6 +18,7 @@ from ha_report.incident.model.configuration import DrbdConnection
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -79,7 +80,7 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
     meaning = Phrase("That node cannot take over if the up-to-date copy is lost.")
     finding = Finding(
         severity="warning",
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase("DRBD's copy of {device} on {node} is {disk}", **words),
         parts=(Part(Aspect.MEANING, meaning),),
         node=copy.node,
@@ -93,7 +94,7 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
     if copy.synced_percent is None:
         return finding
     return finding._replace(
-        confidence="certain",
+        confidence=CERTAIN,
         cause=Phrase("DRBD is still synchronizing it: {percent}% is done.", percent=copy.synced_percent),
         remedy=(Phrase("Keep the up-to-date node running until the synchronization has finished."),),
     )
@@ -121,7 +122,7 @@ def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
 def _quorum_finding(node: str | None, device: str | None) -> Finding:
     status = storage.DRBD_STATUS.given(drbd_resource=device)
     return Finding(
-        confidence=OPEN_CAUSE,
+        confidence=CAUSE_UNKNOWN,
         title=Phrase("DRBD lost quorum for {device} on {node}", device=device, node=node or Phrase("this node")),
         parts=(Part(Aspect.MEANING, Phrase("Without quorum, DRBD blocks writes and refuses a promotion there.")),),
         node=node,

@@ -18,6 +18,7 @@ from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
@@ -49,7 +50,7 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
         draft, lines = _draft(incident, replication), _lines(incident, replication)
         failed = list(related_failures(incident, _is_of_hana, whole=True))
         for failures in failed:
-            why = draft._replace(confidence="likely", title=failure_title(failures, draft.title), cause=_NEEDS_SYNC)
+            why = draft._replace(confidence=LIKELY, title=failure_title(failures, draft.title), cause=_NEEDS_SYNC)
             finding = finding_from(incident, failures, why)
             yield finding._replace(evidence=(*finding.evidence, *lines))
         if not failed:
@@ -93,7 +94,7 @@ def _draft(incident: Incident, replication: Replication) -> Finding:
     """Return what holds with and without failures."""
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
     return Finding(
-        confidence="certain",
+        confidence=CERTAIN,
         title=_state(replication),
         remedy=(
             Phrase("Check the replication state on each node:"),

@@ -22,6 +22,7 @@ from ha_report.knowledge.affected_versions import (
     program_of,
     remaining,
 )
+from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
@@ -81,7 +82,7 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
     bug, doubt = _title([issue], version), Phrase("Other causes can produce the same lines.")
     return Finding(
         severity="warning",
-        confidence="possible" if issue.id in UNSPECIFIC else "likely",
+        confidence=POSSIBLE if issue.id in UNSPECIFIC else LIKELY,
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
         cause=Phrase("The quoted lines match this bug."),
         parts=(Part(Aspect.OPEN, doubt if issue.id in UNSPECIFIC else ""), Part(Aspect.OPEN, _packages(version))),
@@ -95,7 +96,7 @@ def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[E
     unseen = Phrase("Nothing in these files shows that it caused a problem.")
     return Finding(
         severity="notice",
-        confidence="possible",
+        confidence=POSSIBLE,
         title=_title(issues, version),
         cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
         parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _packages(version)])),),

@@ -13,6 +13,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import LOG_LAG
 from ha_report.incident.wording.phrases import clock, listed, plural
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -107,7 +108,7 @@ def _why_not_covered(files: list[InputFile], time_us: int) -> str:
 def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
     parts = (Part(Aspect.MEANING, impact),)
     return Finding(
-        severity="notice", confidence="certain", title=title, cause=cause, node=node, remedy=remedy, parts=parts
+        severity="notice", confidence=CERTAIN, title=title, cause=cause, node=node, remedy=remedy, parts=parts
     )
 
 
@@ -121,7 +122,7 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
         lost = sum(whole_number(event.value) or 0 for event in events)
         yield Finding(
             severity="notice",
-            confidence="certain",
+            confidence=CERTAIN,
             title=Phrase(
                 "{lost} lines from {node} were dropped by its logging service",
                 lost=lost or Phrase("Some"),

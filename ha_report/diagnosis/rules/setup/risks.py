@@ -17,6 +17,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.check_result import CheckLevel, CheckResult
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.troubles import from_failures
+from ha_report.knowledge.confidence import CERTAIN
 
 # Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
 _ALWAYS = (
@@ -79,7 +80,7 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
 def _finding(result: CheckResult) -> Finding:
     return Finding(
         severity="notice" if result.level == CheckLevel.ADVICE else "warning",
-        confidence="certain",
+        confidence=CERTAIN,
         title=result.sentence,
         cause=result.why,
         resource=result.resource,

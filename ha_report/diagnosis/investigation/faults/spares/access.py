@@ -3,7 +3,7 @@
 import posixpath
 
 from ha_report.diagnosis.advice import repairs, system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.paths import full_disk
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.files.needed_paths import with_parents
@@ -14,6 +14,7 @@ from ha_report.incident.nodes.node_lookups import account_of, mount_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_name, unit_on
+from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
 
 _FORBIDDING_OPTIONS = {"w": "ro", "x": "noexec"}
@@ -152,7 +153,7 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
 def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
     """Return a full file system, or a sandbox that only the spare's unit has."""
     path = service.spare.real_path(need.word(0))
-    if fault := full_disk(service.inquiry, path, Bearing.NEARBY):
+    if fault := full_disk(service.inquiry, path, POSSIBLE):
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     name = unit_name(service.inquiry.trouble.agent) or ""
     own, good = (unit_on(service.incident, node, name) for node in service.nodes.values())

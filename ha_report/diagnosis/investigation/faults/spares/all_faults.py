@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, runs_elsewhere, start_faults, with_doubts
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.diagnosis.investigation.faults.spares.endpoints import endpoint_faults
 from ha_report.diagnosis.investigation.faults.spares.file_contents import content_faults
@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.faults.spares.system import system_faults
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_paths import is_below
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
 _DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
@@ -39,7 +40,7 @@ def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
         return
     for fault in _distinct(filter(None, _unmet_needs(inquiry))):
         is_named = any(fault.thing in message.words for message in inquiry.messages)
-        yield fault._replace(bearing=Bearing.NAMED, title=_title(fault)) if is_named or fault.rc else fault
+        yield fault._replace(confidence=LIKELY, title=_title(fault)) if is_named or fault.rc else fault
 
 
 def _title(fault: Fault) -> str:

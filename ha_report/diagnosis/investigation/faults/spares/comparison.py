@@ -2,13 +2,14 @@
 
 from functools import cached_property
 
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.need_tests import need_tests_on
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.knowledge.confidence import POSSIBLE
 
 OBSERVED = "process"  # the origin of a need that a running process shows
 DECLARED = "-"  # the origin of one in the parameters or the unit
@@ -123,4 +124,4 @@ class SpareComparison:
     ) -> Fault:
         """Return an unmet need.  Its sentence does not name the service, so that all services that it hits share it."""
         part, rc = self.inquiry.difference(sentence, *sources), OcfRc.UNKNOWN_ERROR if is_certain else None
-        return Fault(Bearing.NEARBY, thing, "", (part,), self.inquiry.here(*fix), kind=kind, rc=rc)
+        return Fault(POSSIBLE, thing, "", (part,), self.inquiry.here(*fix), kind=kind, rc=rc)

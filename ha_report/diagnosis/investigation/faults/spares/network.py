@@ -6,7 +6,7 @@ from itertools import islice
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults, free_port
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_type, configurations, machine_facts
@@ -20,6 +20,7 @@ from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, 
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import hosts_named, needs_of, ports_of
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
 
 
@@ -119,7 +120,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
         OcfRc.UNKNOWN_ERROR if is_foreign and holder.address.startswith("[") == wanted.address.startswith("[") else None
     )
     part = inquiry.fact(fact, holder.source, wanted.source)
-    return Fault(Bearing.NEARBY, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
+    return Fault(POSSIBLE, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
 
 
 def _is_own_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:

@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, missing_account
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
@@ -20,6 +20,7 @@ from ha_report.incident.nodes.node_lookups import account_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import account_names, needs_of
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
 
 _SHARED_DATA = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
@@ -73,7 +74,7 @@ def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
     }
     for name in account_names(incident, inquiry.trouble, home, defaults_of(incident, inquiry.trouble)):
         own, good = account_of(incident, inquiry.node, name), account_of(incident, home, name)
-        if fault := missing_account(inquiry, name, Bearing.NEARBY, needs_peer=True):
+        if fault := missing_account(inquiry, name, POSSIBLE, needs_peer=True):
             yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in in_use else fault
         elif own and good and own.exists and good.exists:
             yield _other_ids(inquiry, own, good) or _lacks_shared_group(inquiry, own, good)

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, closest
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, closest
 from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     OF_RUN,
@@ -26,6 +26,7 @@ from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.incident.wording.phrases import clock, some
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -73,11 +74,11 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
         title = Phrase("{title}: {why}", title=title, why=text)
         fix = (correction(case.node, text),)
         deeper = closest(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
-        if deeper and deeper[0].bearing is Bearing.PROVED and case.inquiry.trouble.lasts is not False:
+        if deeper and deeper[0].confidence == CERTAIN and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
     if setting and case.differs(setting.name):
         fix = *fix, Phrase("If the service does not need {unit}, do this instead.", **words), *case.undo(setting)
-    return case.fault(Bearing.PROVED, title, setting, fix, parts, OF_RUN)._replace(thing=unit)
+    return case.fault(CERTAIN, title, setting, fix, parts, OF_RUN)._replace(thing=unit)
 
 
 def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
@@ -104,7 +105,7 @@ def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
             why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
             step = Phrase("Use Requires= instead, or make {unit} a resource that starts before {resource}.", **words)
             title = Phrase("it needs {unit} to be running, which it was not", **words)
-            return case.fault(Bearing.PROVED, title, setting, (step,), [why], OF_RUN)
+            return case.fault(CERTAIN, title, setting, (step,), [why], OF_RUN)
     return None
 
 
@@ -156,9 +157,14 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.", **words
     )
     setting = next(filter(None, (_tie(case, name, "After") for name in waited)), None)
-    bearing = Bearing.PROVED if own or any(name in after for name in waited) else Bearing.NAMED
+    confidence = CERTAIN if own or any(name in after for name in waited) else LIKELY
     fault = case.fault(
-        bearing, Phrase("systemd was still waiting for the units that it depends on"), setting, (step,), parts, OF_RUN
+        confidence,
+        Phrase("systemd was still waiting for the units that it depends on"),
+        setting,
+        (step,),
+        parts,
+        OF_RUN,
     )
     waiting = inquiry.fact(Phrase("These were still starting on {node}: {units}.", node=case.node, **words))
     return fault._replace(thing=case.unit.name, parts=(waiting, *fault.parts))
@@ -181,9 +187,7 @@ def cancelled(case: UnitInquiry) -> Fault | None:
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=case.inquiry.resource,
     )
-    return case.fault(
-        Bearing.PROVED if asked else Bearing.NAMED, title, None, (step,) if asked else case.read_log(), parts
-    )
+    return case.fault(CERTAIN if asked else LIKELY, title, None, (step,) if asked else case.read_log(), parts)
 
 
 def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
@@ -218,7 +222,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
                     "Put {resource} into maintenance before you start or stop {unit}, or remove that dependency.",
                     **words,
                 )
-                return case.fault(Bearing.PROVED, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
+                return case.fault(CERTAIN, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
     for change in system_of(inquiry.incident, case.node).package_changes:
         if abs((change.time_us or 0) - stop.time_us) <= UPGRADE_STOPS_UNIT and trouble.speakers & {
             *re.split(r"[-\d.]+", change.package)
@@ -229,7 +233,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
             )
             step = Phrase("Before you change the package {package} again, put {node} in standby.", **words)
             title = Phrase("it was stopped while the package {package} was changed", **words)
-            return case.fault(Bearing.NAMED, title, None, (step,), [why])._replace(thing=change.package)
+            return case.fault(LIKELY, title, None, (step,), [why])._replace(thing=change.package)
     return None
 
 
@@ -241,7 +245,7 @@ def restarted_by_systemd(case: UnitInquiry) -> Fault | None:
     why = Phrase(
         "systemd restarts it behind the cluster's back: a drop-in whose name sorts after 50-pacemaker.conf overrides the cluster's Restart=no."
     )
-    return case.fault(Bearing.NEARBY, "", setting, case.undo(setting), [case.inquiry.fact(why, said[1].source)])
+    return case.fault(POSSIBLE, "", setting, case.undo(setting), [case.inquiry.fact(why, said[1].source)])
 
 
 def unlike_peer(case: UnitInquiry) -> Iterator[Fault]:
@@ -263,4 +267,4 @@ def unlike_peer(case: UnitInquiry) -> Iterator[Fault]:
     if parts:
         step = Phrase("Compare the unit on {node} with the one on {peer}:", node=case.node, peer=peer[0])
         fix = case.inquiry.here(step, system.UNIT_FILE.given(unit=case.unit.name))
-        yield Fault(Bearing.NAMED, f"{case.unit.name}.d", "", tuple(parts), fix, kind=OF_RUN)
+        yield Fault(LIKELY, f"{case.unit.name}.d", "", tuple(parts), fix, kind=OF_RUN)

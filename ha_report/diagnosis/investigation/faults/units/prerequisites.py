@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content, path_on_peer
 from ha_report.diagnosis.investigation.faults.permissions import closed_program, wrong_rights
@@ -21,6 +21,7 @@ from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.incident.nodes.unit_setup import OWN_FOLDERS, paths_in, unit_on
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -105,15 +106,13 @@ def refused(case: UnitInquiry) -> Fault | None:
         if value.startswith("masked"):
             own = Phrase("its unit {unit} is masked", **words)
             title = own if unit == name else Phrase("it requires {unit}, which is masked", **words)
-            return _through(
-                case, masked_unit(inquiry, unit, source)._replace(bearing=Bearing.PROVED, title=title), setting
-            )
+            return _through(case, masked_unit(inquiry, unit, source)._replace(confidence=CERTAIN, title=title), setting)
         if value == "not-found" and unit != name:
             fact = inquiry.fact(Phrase("{node} has no unit {unit}.", **words), source)
             step = Phrase("Install {unit} on {node}. If the service does not need it, do this instead.", **words)
             fix = (step, *case.undo(setting)) if setting else (Phrase("Install {unit} on {node}.", **words),)
             title = Phrase("it requires {unit}, which does not exist", **words)
-            return case.fault(Bearing.PROVED, title, setting, fix, [fact], OF_RUN)
+            return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
         if value in ("bad-setting", "error") and unit == name:
             return _invalid(case)
     return None
@@ -129,15 +128,13 @@ def _invalid(case: UnitInquiry) -> Fault:
         step = Phrase("Put an empty ExecStart= before the new one in {path} on {node}:", path=last.path, node=case.node)
         script = r"0,/^ExecStart=/s//ExecStart=\n&/"
         title = Phrase("a drop-in adds a second ExecStart= instead of replacing the first")
-        return case.fault(
-            Bearing.PROVED, title, last, (step, units.EDIT_FILE.given(script=script, path=last.path)), [fact]
-        )
+        return case.fault(CERTAIN, title, last, (step, units.EDIT_FILE.given(script=script, path=last.path)), [fact])
     names = dict.fromkeys(line.name for line in reversed(case.unit.lines))
     setting = case.suspect(*(name for name in names if not said or f"{name}=" in said[0][1]))
     reason = Phrase("its unit is not valid: {reason}", reason=said[0][1]) if said else Phrase("its unit is not valid")
     check = Phrase("Have systemd show the error on {node}, and correct it:", node=case.node)
     fix = case.undo(setting) if said and setting else (check, units.VERIFY.given(unit=case.unit.name))
-    return case.fault(Bearing.PROVED, reason, setting, fix, [fact])
+    return case.fault(CERTAIN, reason, setting, fix, [fact])
 
 
 def environment_file(case: UnitInquiry) -> Fault | None:
@@ -160,7 +157,7 @@ def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine
     title = Phrase("{path} is missing, which its unit names in {name}=", **words)
     fact = case.inquiry.fact(Phrase("It is the only environment file that the unit requires."), line.source)
     step = Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
-    return case.fault(Bearing.PROVED, title, setting, (step,), [fact], OF_RUN)._replace(thing=path)
+    return case.fault(CERTAIN, title, setting, (step,), [fact], OF_RUN)._replace(thing=path)
 
 
 def skipped(case: UnitInquiry) -> Fault | None:
@@ -184,7 +181,7 @@ def skipped(case: UnitInquiry) -> Fault | None:
     if setting is None:
         step = Phrase("On {node}, find the condition that is not met:", node=case.node)
         title = Phrase("systemd skipped it, as a condition of its unit is not met")
-        return case.fault(Bearing.PROVED, title, None, (step, system.UNIT.given(unit=case.unit.name)), [fact])
+        return case.fault(CERTAIN, title, None, (step, system.UNIT.given(unit=case.unit.name)), [fact])
     title = Phrase("systemd skipped it, as the condition {setting} is not met", setting=setting.text)
     path = next(iter(paths_in(setting)), None)
     if path and "!" not in setting.value and (missing := _missing(case, setting, path)):
@@ -195,7 +192,7 @@ def skipped(case: UnitInquiry) -> Fault | None:
     else:
         step = Phrase("Make sure that {setting} holds on {node}.", **words)
     wrong = case.undo(setting) if not path and case.suspect(setting.name) else ()
-    return case.fault(Bearing.PROVED, title, setting, wrong or (step,), [fact], OF_RUN)
+    return case.fault(CERTAIN, title, setting, wrong or (step,), [fact], OF_RUN)
 
 
 def _is_met(case: UnitInquiry, setting: UnitSetting) -> bool | None:
@@ -245,9 +242,9 @@ def _of_path(case: UnitInquiry, setting: UnitSetting, path: str, error: str) -> 
     errors = classified(error).errors
     if fault := _missing(case, setting, path):
         return fault
-    if fault := hidden_path(case, path, Bearing.PROVED) if errors & {Error.MISSING, Error.DENIED} else None:
+    if fault := hidden_path(case, path, CERTAIN) if errors & {Error.MISSING, Error.DENIED} else None:
         return fault
-    fault = wrong_rights(case.inquiry, path, Bearing.PROVED) if Error.DENIED in errors else None
+    fault = wrong_rights(case.inquiry, path, CERTAIN) if Error.DENIED in errors else None
     return _through(case, fault, setting) if fault else None
 
 
@@ -274,14 +271,14 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
             return None  # it has been created since
         step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=case.node)
         fix = _created(case, paths[0]) if setting.name in _OF_OUTPUT and len(paths) == 1 else (step,)
-    return case.fault(Bearing.PROVED, title, setting, fix, [fact], OF_RUN)
+    return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
 
 
 def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None:
     """Return that the path of a setting does not exist.  If only this node has the setting, that is the fault."""
     inquiry = case.inquiry
     # A path in /run or /var/log counts only as the directory of something.
-    fault = missing_path(inquiry, path, Bearing.PROVED) or missing_path(inquiry, f"{path}/file", Bearing.PROVED)
+    fault = missing_path(inquiry, path, CERTAIN) or missing_path(inquiry, f"{path}/file", CERTAIN)
     if fault is None:
         return None
     is_on_peer = path_on_peer(inquiry, fault.thing) is not None
@@ -304,10 +301,10 @@ def _created(case: UnitInquiry, path: str) -> tuple[str, ...]:
 
 
 def _no_account(case: UnitInquiry, user: UnitSetting) -> Fault | None:
-    fault = missing_account(case.inquiry, user.value, Bearing.PROVED)
+    fault = missing_account(case.inquiry, user.value, CERTAIN)
     if fault and case.differs("User"):
         fault = fault._replace(fix=case.inquiry.here(*case.undo(user)))
-    return _through(case, fault._replace(bearing=Bearing.PROVED), user) if fault else None
+    return _through(case, fault._replace(confidence=CERTAIN), user) if fault else None
 
 
 def _through(case: UnitInquiry, fault: Fault, setting: UnitSetting | None) -> Fault:
@@ -324,7 +321,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     if program is None or not program.startswith("/"):
         return None
     command, inquiry, errors = commands[0][0] if commands else None, case.inquiry, classified(error).errors
-    if fault := hidden_path(case, program, Bearing.PROVED):
+    if fault := hidden_path(case, program, CERTAIN):
         return fault
     if Error.DENIED in errors:
         rights = no_exec(inquiry, program) or closed_program(inquiry, program)
@@ -346,6 +343,6 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     look = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
     fix = inquiry.here(look, units.FIRST_LINE.given(path=program))
     fact = inquiry.fact(why, line.source, status.source)
-    if other := other_content(inquiry, program, Bearing.PROVED):
+    if other := other_content(inquiry, program, CERTAIN):
         return other._replace(title=title, parts=(fact, *other.parts), kind=OF_RUN)
-    return Fault(Bearing.PROVED, program, title, (fact,), fix, kind=OF_RUN)
+    return Fault(CERTAIN, program, title, (fact,), fix, kind=OF_RUN)

@@ -7,7 +7,7 @@ import re
 
 from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     OF_RUN,
     UnitInquiry,
@@ -18,6 +18,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
 from ha_report.diagnosis.investigation.preceding_events import job_before
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.tolerances import UNIT_EXITS_AT_ONCE
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _FAILED = r"process exited, code=\w+,? status=(?!0\b)(\d+)"
@@ -42,12 +43,12 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
         title = Phrase("the node ran out of memory, and the kernel killed it")
         fact = inquiry.fact(Phrase("No limit of the unit was reached."), whole[1].source, said[1].source)
         step = Phrase("Find what is using up the memory of {node}. Limit that, or add memory:", node=case.node)
-        return case.fault(Bearing.PROVED, title, None, (step, units.LARGEST_PROCESSES), [fact])
+        return case.fault(CERTAIN, title, None, (step, units.LARGEST_PROCESSES), [fact])
     if not (group or setting):
         title = Phrase("the kernel killed it for lack of memory")
         step = Phrase("Check whether its unit has a memory limit on {node}. If not, the node ran out:", node=case.node)
         fix: tuple[str, ...] = step, units.PROPERTIES.given(names="MemoryMax,MemoryLimit,Slice", unit=case.unit.name)
-        return case.fault(Bearing.NAMED, title, None, fix)
+        return case.fault(LIKELY, title, None, fix)
     owner = group[0][1] if group else case.unit.name
     setting = setting if owner == case.unit.name else None
     usage = first_match(r"memory: usage \d+kB, limit (\d{1,15})kB", kernel)
@@ -66,7 +67,7 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
         step = Phrase("Unless the service leaks memory, raise the limit on {node}:", **words)
         is_overruled = setting and is_drop_in(setting.path) and not is_set_by_command(setting)
         fix = (step, case.override(higher)[1] if is_overruled else units.SET_PROPERTY.given(unit=owner, setting=higher))
-    return case.fault(Bearing.PROVED if group else Bearing.NAMED, title, setting, fix, parts)
+    return case.fault(CERTAIN if group else LIKELY, title, setting, fix, parts)
 
 
 def signalled(case: UnitInquiry) -> Fault | None:
@@ -80,10 +81,10 @@ def signalled(case: UnitInquiry) -> Fault | None:
     if said[0][1] == "dumped" or said[0][2] in _CRASHES:
         title = Phrase("its main process crashed with SIG{signal}", signal=said[0][2])
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=case.unit.name)
-        return case.fault(Bearing.NAMED, title, None, (step, system.CORE_FILES))
+        return case.fault(LIKELY, title, None, (step, system.CORE_FILES))
     title = Phrase("its main process was killed with SIG{signal}", signal=said[0][2])
     why = case.inquiry.fact(Phrase("systemd was not stopping it."), said[1].source)
-    return case.fault(Bearing.NAMED, title, None, case.read_log(), [why])
+    return case.fault(LIKELY, title, None, case.read_log(), [why])
 
 
 def time_limit(case: UnitInquiry) -> Fault | None:
@@ -101,7 +102,7 @@ def time_limit(case: UnitInquiry) -> Fault | None:
         fix = case.undo(setting) if setting else case.override("RuntimeMaxSec=infinity")
     else:
         return None
-    return case.fault(Bearing.PROVED, title, setting, fix, [case.inquiry.fact(why, said[1].source)])
+    return case.fault(CERTAIN, title, setting, fix, [case.inquiry.fact(why, said[1].source)])
 
 
 def start_limit(case: UnitInquiry) -> Fault | None:
@@ -114,7 +115,7 @@ def start_limit(case: UnitInquiry) -> Fault | None:
     why = case.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), said[1].source)
     reset = Phrase("Reset the counter on {node}:", node=case.node), units.RESET_FAILED.given(unit=case.unit.name)
     return case.fault(
-        Bearing.PROVED, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], OF_RUN
+        CERTAIN, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], OF_RUN
     )
 
 
@@ -130,7 +131,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         title = Phrase("systemd ignores its report that it is ready, because of NotifyAccess=")
         why = inquiry.fact(Phrase("The notification does not come from the main process."), refused[1].source)
         return case.fault(
-            Bearing.PROVED, title, case.unit.get("NotifyAccess", "Type"), case.override("NotifyAccess=all"), [why]
+            CERTAIN, title, case.unit.get("NotifyAccess", "Type"), case.override("NotifyAccess=all"), [why]
         )
     if has_given_up(inquiry.incident, trouble):
         return None
@@ -144,7 +145,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         return fault._replace(parts=(inquiry.fact(_WAITS, said[1].source), *fault.parts))
     if command:
         title = Phrase("{setting} did not finish in time", setting=command.text)
-        return case.fault(Bearing.PROVED if timed else Bearing.NAMED, title, command, case.undo(command), kind=OF_RUN)
+        return case.fault(CERTAIN if timed else LIKELY, title, command, case.undo(command), kind=OF_RUN)
     if not (timed and limit):
         return None
     title = Phrase("it was not ready within {setting}", setting=limit.text)
@@ -156,7 +157,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
     )
     fix = case.undo(limit) if is_suspect else (*case.read_log(), longer)
     why = inquiry.fact(Phrase("systemd ended it before the cluster's own timeout."), said[1].source)
-    return case.fault(Bearing.PROVED if is_suspect else Bearing.NAMED, title, limit, fix, [why])
+    return case.fault(CERTAIN if is_suspect else LIKELY, title, limit, fix, [why])
 
 
 _WAITS = Phrase("systemd waits for what Type= specifies, even if the service already works.")
@@ -169,7 +170,7 @@ def _wrong_type(case: UnitInquiry) -> Fault | None:
         step = Phrase("On {node}, make PIDFile= name the file that the service's configuration names.", node=case.node)
         is_suspect = case.suspect("PIDFile") is not None
         return case.fault(
-            Bearing.PROVED if is_suspect else Bearing.NAMED,
+            CERTAIN if is_suspect else LIKELY,
             title,
             pid_file,
             case.undo(pid_file) if is_suspect else (step,),
@@ -182,7 +183,7 @@ def _wrong_type(case: UnitInquiry) -> Fault | None:
         title = Phrase("its unit has {setting}, but it never told systemd that it is ready", setting=kind.text)
     else:
         return None
-    return case.fault(Bearing.PROVED if case.differs("Type") else Bearing.NAMED, title, kind, case.undo(kind))
+    return case.fault(CERTAIN if case.differs("Type") else LIKELY, title, kind, case.undo(kind))
 
 
 def ended_at_once(case: UnitInquiry) -> Fault | None:
@@ -210,7 +211,7 @@ def ended_at_once(case: UnitInquiry) -> Fault | None:
     else:
         step = Phrase("On {node}, keep its program in the foreground, or set Type=forking in its unit.", node=case.node)
         fix = (step,) if not kind or kind.value != "forking" else case.read_log()
-    return case.fault(Bearing.NAMED, title, setting or kind, fix, [case.inquiry.fact(why, ended[1].source)], OF_RUN)
+    return case.fault(LIKELY, title, setting or kind, fix, [case.inquiry.fact(why, ended[1].source)], OF_RUN)
 
 
 def failed_command(case: UnitInquiry) -> Fault | None:
@@ -231,7 +232,7 @@ def failed_command(case: UnitInquiry) -> Fault | None:
     )
     fix = (step, *case.undo(command)) if case.suspect(command.name) else case.read_log()
     why = case.inquiry.fact(Phrase("systemd does not run the service unless this command succeeds."), said[1].source)
-    return case.fault(Bearing.PROVED if is_only else Bearing.NAMED, title, command, fix, [why], OF_RUN)
+    return case.fault(CERTAIN if is_only else LIKELY, title, command, fix, [why], OF_RUN)
 
 
 def slow_stop(case: UnitInquiry) -> Fault | None:
@@ -252,6 +253,4 @@ def slow_stop(case: UnitInquiry) -> Fault | None:
     step = Phrase("Otherwise have systemd kill it sooner.")
     sooner = case.override(f"TimeoutStopSec={max(own_s - _LAST_RESORT_S, own_s // 2, 1)}")
     fix = case.undo(setting) if setting and not setting.name.startswith("Timeout") else (*longer, step, *sooner)
-    return case.fault(
-        Bearing.PROVED, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], OF_RUN
-    )
+    return case.fault(CERTAIN, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], OF_RUN)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.investigation.error_classes import words_of_class
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, is_on
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
@@ -17,6 +17,7 @@ from ha_report.incident.nodes.node_lookups import first_missing, mount_of
 from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in
 from ha_report.incident.results.finding import Aspect, Part
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.translation import Phrase
 
 _SYSTEM, _HOMES, _OF_KERNEL = ("/usr", "/boot", "/efi"), ("/home", "/root", "/run/user"), ("/dev", "/proc", "/sys")
@@ -84,7 +85,7 @@ def sandbox_faults(case: UnitInquiry) -> Iterator[Fault | None]:
             elif message.errors & {Error.DENIED, Error.MISSING}:
                 status = status_of(case.inquiry.incident, case.node, path)
                 is_sure = Error.DENIED in message.errors or (status is not None and status.exists)
-                yield hidden_path(case, path, Bearing.PROVED if is_sure else Bearing.NAMED)
+                yield hidden_path(case, path, CERTAIN if is_sure else LIKELY)
         if Error.DENIED in message.errors:
             yield _low_port(case, message) or _other_account(case, message)
     ends = (line.words for line in case.own if "process exited" in line.words)
@@ -144,7 +145,7 @@ def _read_only(case: UnitInquiry, path: str) -> Fault | None:
     )
     is_closed = setting.name == "TemporaryFileSystem" or _covering(case, path, _HIDDEN) is setting
     fix = case.undo(setting) if is_exact or is_closed else case.override(f"ReadWritePaths={folder}")
-    return case.fault(Bearing.PROVED, title, setting, fix, [*case.origin(setting, "ReadWritePaths"), *parts])
+    return case.fault(CERTAIN, title, setting, fix, [*case.origin(setting, "ReadWritePaths"), *parts])
 
 
 def _folder_of(case: UnitInquiry, path: str) -> str:
@@ -167,15 +168,15 @@ def _unknown_sandbox(case: UnitInquiry, folder: str, facts: list[Part]) -> Fault
     )
     if facts:
         title = Phrase("its unit's sandbox (ProtectSystem= or the like) makes {path} read-only", path=folder)
-        return case.fault(Bearing.NAMED, title, None, fix, facts)
+        return case.fault(LIKELY, title, None, fix, facts)
     doubt = Phrase(
         "A unit's sandbox (ProtectSystem=, ReadOnlyPaths=) causes this error on a sound disk. The files have neither"
         " the unit's settings nor the mounts."
     )
-    return case.fault(Bearing.NAMED, "", None, fix, [Part(Aspect.OPEN, doubt)])
+    return case.fault(LIKELY, "", None, fix, [Part(Aspect.OPEN, doubt)])
 
 
-def hidden_path(case: UnitInquiry, path: str, bearing: Bearing) -> Fault | None:
+def hidden_path(case: UnitInquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return the setting that hides a path from the unit, unless the node lacks that path, too."""
     setting = _covering(case, path, _HIDDEN, "BindPaths", "BindReadOnlyPaths")
     if setting is None or is_below(path, *_LEFT):
@@ -184,7 +185,7 @@ def hidden_path(case: UnitInquiry, path: str, bearing: Bearing) -> Fault | None:
     if gap and (gap.path != path or setting.name.startswith("Private") or len(from_the_top(path)) == 1):
         return None
     title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)
-    return case.fault(bearing, title, setting, case.undo(setting))
+    return case.fault(confidence, title, setting, case.undo(setting))
 
 
 def _low_port(case: UnitInquiry, message: Message) -> Fault | None:
@@ -204,7 +205,7 @@ def _low_port(case: UnitInquiry, message: Message) -> Fault | None:
     why = case.inquiry.fact(Phrase("A port below 1024 needs the capability CAP_NET_BIND_SERVICE."))
     names = [*["CapabilityBoundingSet"] * is_bounded, *["AmbientCapabilities"] * lacks_right]
     fix = [step for name in names for step in case.override(f"{name}={_BIND}")]
-    return case.fault(Bearing.PROVED, title, setting, fix, [why, *case.origin(setting, "AmbientCapabilities")])
+    return case.fault(CERTAIN, title, setting, fix, [why, *case.origin(setting, "AmbientCapabilities")])
 
 
 def _other_account(case: UnitInquiry, message: Message) -> Fault | None:
@@ -213,7 +214,7 @@ def _other_account(case: UnitInquiry, message: Message) -> Fault | None:
     if setting is None or not case.differs(setting.name):
         return None
     title = Phrase("it may not use {path}, as it runs with {setting}", path=_objects(message)[0], setting=setting.text)
-    return case.fault(Bearing.PROVED, title, setting, case.undo(setting))
+    return case.fault(CERTAIN, title, setting, case.undo(setting))
 
 
 def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) -> Fault | None:
@@ -232,7 +233,7 @@ def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) ->
     why = case.inquiry.fact(
         Phrase("{name}= can cause this error: {words}.", name=setting.name, words=words.rstrip("."))
     )
-    return case.fault(Bearing.PROVED if is_sure else Bearing.NAMED, title, setting, case.undo(setting), [why])
+    return case.fault(CERTAIN if is_sure else LIKELY, title, setting, case.undo(setting), [why])
 
 
 def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
@@ -245,7 +246,5 @@ def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
     if not soft.isdecimal() or int(soft) >= _ENOUGH_FILES:
         return None  # more would not cure a leak
     title = Phrase("it reached the limit {setting} of its unit", setting=limit.text)
-    fault = case.fault(
-        Bearing.PROVED if setting else Bearing.NAMED, title, limit, case.override(f"LimitNOFILE={_ENOUGH_FILES}")
-    )
+    fault = case.fault(CERTAIN if setting else LIKELY, title, limit, case.override(f"LimitNOFILE={_ENOUGH_FILES}"))
     return fault if setting else fault._replace(kind=OF_RUN)

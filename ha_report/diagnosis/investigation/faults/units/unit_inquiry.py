@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin
 from ha_report.incident.history.run_intervals import stays_of
 from ha_report.incident.incident import Incident, per_incident
@@ -21,6 +21,7 @@ from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import UNIT_WORKED
 from ha_report.incident.troubles.model import TimeRange
+from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -154,7 +155,7 @@ class UnitInquiry(NamedTuple):
 
     def fault(
         self,
-        bearing: Bearing,
+        confidence: Confidence,
         title: str,
         setting: UnitSetting | None,
         fix: Sequence[str],
@@ -165,7 +166,7 @@ class UnitInquiry(NamedTuple):
         thing = (setting.path or setting.name) if setting else self.unit.name
         verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
-        return Fault(bearing, thing, title, all_parts, self.inquiry.here(*fix), verify, kind if setting else OF_RUN)
+        return Fault(confidence, thing, title, all_parts, self.inquiry.here(*fix), verify, kind if setting else OF_RUN)
 
     def override(self, text: str) -> tuple[str, ...]:
         """Return the step that adds a setting to the section [Service]."""
