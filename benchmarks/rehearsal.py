@@ -85,7 +85,7 @@ def differences(stage, node, expected):
     parts = ResourceComponents(stage)
     after = parts.decide(parts.whole(), what_if.without_node(stage.root, node))
     found = {}
-    for top in after.moment.resources:
+    for top in after.cluster.resources:
         if stage.running.get(top.id):
             names = {base_name(part.id) for part in top.walk()}
             ours = Counter((base_name(i.resource.id), i.node.name, i.promoted) for i in instances_of(after, top))

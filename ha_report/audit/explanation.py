@@ -36,7 +36,7 @@ class ScenarioExplainer:
 
     def causes(self, fate: Fate, first_stopped: str | None) -> list[FailoverObstacle]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
-        cluster = self._result.after.moment
+        cluster = self._result.after.cluster
         containers = {node.name for node in cluster.nodes if node.is_in_bundle}
         answers = [row for row in self._explainer.answers(first_stopped or fate.service) if row.node not in containers]
         if fate.ending is ServiceOutcome.UNPROMOTED:

@@ -32,7 +32,7 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
     """Yield a query for each device, each of its online targets, and the nodes that would have to fence that target."""
     if (cib := scheduled(incident)) is None:
         return
-    online = [node for node in cib.moment.nodes if node.online and not node.unclean and not node.is_guest]
+    online = [node for node in cib.cluster.nodes if node.online and not node.unclean and not node.is_guest]
     for target in online:
         for device in devices_for(incident, target.name):
             for instance in instances_of(incident).get(device.id, [])[:1]:
@@ -41,7 +41,7 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
                 # The fencer prefers the node that monitors the device; each other one is asked for some target.
                 following = sorted(executors, key=lambda node: (node.name < target.name, node.name))[:1]
                 for node in dict.fromkeys([*(node for node in executors if node in instance.active_on), *following]):
-                    names = tuple(parameters_on(cib.moment, instance, node))
+                    names = tuple(parameters_on(cib.cluster, instance, node))
                     agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
                     timeout_s = max(fencing_timeout_ms(incident, device) // 1000, 1)
                     yield PowerQuery(device.id, agent, target.name, node.name, plug, names, timeout_s)

@@ -58,12 +58,12 @@ class FencingSetup:
 
     def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[Trial] = ()) -> None:
         self._incident, self._baseline, self._file, self._trials = incident, baseline, file, trials
-        parts = (part for top in baseline.moment.resources for part in top.walk())
+        parts = (part for top in baseline.cluster.resources for part in top.walk())
         self._devices = {configured_id(part): part for part in parts if part.is_fence_device and not part.removed}
 
     def after_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
         """Return whether a node can be fenced, and why not."""
-        if not is_on(self._baseline.moment.options, "fencing-enabled"):
+        if not is_on(self._baseline.cluster.options, "fencing-enabled"):
             return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
         if resets_itself(self._incident, lost.name):
             return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
@@ -133,7 +133,7 @@ class FencingSetup:
 
     def _device(self, name: str, lost: Node, survivors: list[Node]) -> DeviceForTarget:
         device = self._devices[name]
-        parameters = parameters_on(self._baseline.moment, device, survivors[0])
+        parameters = parameters_on(self._baseline.cluster, device, survivors[0])
         lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
         check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
         if check == "static-list" and lost.key not in map(str.lower, listed_hosts(parameters)):
@@ -184,7 +184,7 @@ class FencingSetup:
             yield FailoverObstacle("device-banned", sentence, lines, fix, resource=name)
             return
         yield from self._not_installed(name, allowed)
-        counts = [fail_count(self._baseline.moment, device, node) for node in allowed]
+        counts = [fail_count(self._baseline.cluster, device, node) for node in allowed]
         if all(count.failures >= INFINITY for count in counts):
             nodes = listed(node.name for node in allowed)
             sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)

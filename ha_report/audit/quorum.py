@@ -35,9 +35,9 @@ class Votes(NamedTuple):
 
 def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
     """Return whether quorum holds after the loss of a node, and why not."""
-    if baseline.moment.no_quorum_policy == "ignore":
+    if baseline.cluster.no_quorum_policy == "ignore":
         return Precondition(Holds.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")), []
-    votes, nodes = _votes(incident), [node for node in baseline.moment.nodes if not node.is_remote]
+    votes, nodes = _votes(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
     others = [node for node in baseline.members if node is not lost]
     left = sum(_votes_of(incident, node) for node in others) + (votes.device or 0)
     expected = votes.expected or sum(_votes_of(incident, node) for node in node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip

@@ -33,7 +33,7 @@ def rehearsal_of(incident: Incident, trials: Sequence[Trial] = (), *, with_resou
     """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
     state: EvaluatedCib | StateFile | None
     if state := latest(incident):
-        baseline = Baseline.at(state.situation)
+        baseline = Baseline.at(state.placement)
     elif state := latest_configuration(incident):
         baseline = Baseline.of(state.root, time_of(incident, state))
     else:
@@ -41,7 +41,7 @@ def rehearsal_of(incident: Incident, trials: Sequence[Trial] = (), *, with_resou
     simulator = _Simulator(incident, baseline, state.file, trials)
     outcomes = []
     if any(baseline.running.values()):
-        outcomes = [simulator.loss(node) for node in baseline.moment.nodes if _can_be_lost(node)]
+        outcomes = [simulator.loss(node) for node in baseline.cluster.nodes if _can_be_lost(node)]
         outcomes += simulator.resource_failures() if with_resources else ()
     services = tuple(_service(name, instances) for name, instances in baseline.running.items())
     notes = tuple(_notes(baseline, state, simulator.left_out))
@@ -108,7 +108,7 @@ class _Simulator:
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == baseline.members:
             fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
-            causes = tuple(absent_nodes(self._incident, self._file, baseline.moment))
+            causes = tuple(absent_nodes(self._incident, self._file, baseline.cluster))
             return _outcome(scenario, fates, [ServiceProblem(ProblemKind.NO_NODE, fate, causes) for fate in fates])
         if no_quorum:
             return self._without_quorum(scenario, node, no_quorum)
@@ -130,7 +130,7 @@ class _Simulator:
 
     def _without_quorum(self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
         baseline = self._baseline
-        if baseline.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
+        if baseline.cluster.no_quorum_policy == "fence":  # the other nodes reset themselves
             fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
         else:
             result = self._simulate_loss(node, keeps_quorum=False)
@@ -183,7 +183,7 @@ class _Simulator:
         """Return what happens when each resource fails, and does not start on its node again."""
         waiting: dict[str, list[_PlannedFailure]] = {}
         for service, instance in failing_instances(self._baseline):
-            reaction = reaction_to(self._incident, self._baseline.moment, instance)
+            reaction = reaction_to(self._incident, self._baseline.cluster, instance)
             waiting.setdefault(service, []).append(_PlannedFailure(service, instance, reaction))
         outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0

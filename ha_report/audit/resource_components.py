@@ -27,7 +27,7 @@ class ResourceComponents:
     """The connected components of a cluster's constraint graph; resources are named by their top-level id."""
 
     def __init__(self, baseline: Baseline) -> None:
-        self._baseline, cluster = baseline, baseline.moment
+        self._baseline, cluster = baseline, baseline.cluster
         self._tops = {top.id: top for top in cluster.resources}
         self._top_of = {base_name(part.id): top.id for top in cluster.resources for part in top.walk()}
         constraints = baseline.document.section("configuration", "constraints")
@@ -44,7 +44,7 @@ class ResourceComponents:
         self.is_small = self.size(self.whole()) * len(cluster.nodes) <= _SMALL_CLUSTER_WORK
 
     def _named_in(self, constraint: Element) -> set[str]:
-        cluster = self._baseline.moment
+        cluster = self._baseline.cluster
         names = [constraint.attrib[name] for name in _REFERENCES if name in constraint.attrib]
         names += [entry.attrib["id"] for inner in constraint.children for entry in children(inner, "resource_ref")]
         members = (
@@ -70,7 +70,7 @@ class ResourceComponents:
         return self._tied_to({top.id for top in tops if node in top.nodes(current=True) or node in top.nodes()})
 
     def _tied_to(self, names: set[str], *, through_clones: bool = False) -> set[str]:
-        if placement_strategy(self._baseline.moment) != "default" or names & self._node_providers:
+        if placement_strategy(self._baseline.cluster) != "default" or names & self._node_providers:
             return self.whole()
         found = names | self._node_providers
         waiting = list(found)
@@ -88,7 +88,7 @@ class ResourceComponents:
 
     def size(self, names: set[str]) -> int:
         """Estimate the work of scheduling `names`: their number, members included, times the number of nodes."""
-        return sum(1 for name in names for _ in self._tops[name].walk()) * len(self._baseline.moment.nodes)
+        return sum(1 for name in names for _ in self._tops[name].walk()) * len(self._baseline.cluster.nodes)
 
     def cib_of(self, names: set[str]) -> Element:
         """Return the CIB with only some resources."""
@@ -112,7 +112,7 @@ class ResourceComponents:
         """Run the scheduler on a CIB reduced to `names`; the omitted resources still count as load on their nodes."""
         cluster = self._baseline.read(root)
         if len(names) < len(self._tops):
-            cluster.has_fencing = self._baseline.moment.has_fencing
+            cluster.has_fencing = self._baseline.cluster.has_fencing
             loads = min(self._loads(names - self._everywhere), key=lambda load: sum(load.values()), default={})
             for node in cluster.nodes:
                 node.assigned = loads.get(node.id, 0)

@@ -45,7 +45,7 @@ def simulate(
     other_obstacles: dict[str, list[FailoverObstacle]] = {}
     for _ in range(_MOST_ROUNDS):
         after = decide(root)
-        running = {top.id: instances_of(after, top) for top in after.moment.resources if baseline.running.get(top.id)}
+        running = {top.id: instances_of(after, top) for top in after.cluster.resources if baseline.running.get(top.id)}
         known = len(start_obstacles)
         for service, instances in running.items():
             for instance in _newly_started(baseline.running[service], instances):
@@ -55,7 +55,7 @@ def simulate(
                     other_obstacles.setdefault(service, []).extend(
                         _other_obstacles(incident, instances, instance.node, obstacle)
                     )
-                    root = _with_failed_starts(root, after.moment, incident, instance, start_obstacles)
+                    root = _with_failed_starts(root, after.cluster, incident, instance, start_obstacles)
                     break
         if len(start_obstacles) == known:
             break
@@ -168,7 +168,7 @@ def possible_obstacles(
 def is_tie(after: SchedulerResult, instance: Instance) -> bool:
     """Return whether only the load or the names of the nodes decided where a resource goes."""
     best = after.score(instance.resource, instance.node)
-    others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)
+    others = (node for node in after.cluster.nodes if node is not instance.node and node.is_available)
     return any(after.score(instance.resource, node) == best for node in others)
 
 

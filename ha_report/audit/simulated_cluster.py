@@ -84,29 +84,29 @@ class Baseline:
     @classmethod
     def at(cls, before: SchedulerResult, *, is_assumed: bool = False) -> Baseline:
         """Return the cluster at a moment that is evaluated already."""
-        cluster, root = before.moment, before.moment.document.root
+        cluster, root = before.cluster, before.cluster.document.root
         running = {top.id: instances_of(before, top) for top in cluster.resources if is_service(top)}
         return cls(what_if.without_idle_probes(root, cluster), cluster.document, before, running, is_assumed)
 
     @property
-    def moment(self) -> ClusterModel:
+    def cluster(self) -> ClusterModel:
         """Nodes, resources and options before any failure."""
-        return self.before.moment
+        return self.before.cluster
 
     @property
     def members(self) -> list[Node]:
         """The cluster nodes that are online."""
-        return [node for node in self.moment.nodes if node.online and not node.unclean and not node.is_remote]
+        return [node for node in self.cluster.nodes if node.online and not node.unclean and not node.is_remote]
 
     @property
     def unsettled(self) -> list[str]:
         """The services that the cluster was about to change: where they end up depends on how that goes."""
-        tops = (top for top in self.moment.resources if self.running.get(top.id))
+        tops = (top for top in self.cluster.resources if self.running.get(top.id))
         return [top.id for top in tops if not _is_settled(top, self.running[top.id])]
 
     def read(self, root: Element) -> ClusterModel:
         """Read a changed copy of the CIB."""
-        return read_cluster(self.document.with_root(root), self.moment.now)
+        return read_cluster(self.document.with_root(root), self.cluster.now)
 
 
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:
@@ -121,5 +121,5 @@ def _started(root: Element, now: datetime | None) -> Element:
     """Add a status to a CIB that has none, as if all nodes had joined and started their resources."""
     online = what_if.all_online(root, evaluate(root, now)[0])
     placement = scheduler_result(*evaluate(online, now))
-    started = (instance.resource for top in placement.moment.resources for instance in instances_of(placement, top))
+    started = (instance.resource for top in placement.cluster.resources for instance in instances_of(placement, top))
     return what_if.with_started(online, started)

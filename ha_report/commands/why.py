@@ -155,7 +155,7 @@ class _Question(NamedTuple):
         return answers_as_data(self.incident, self.mask, self.state, self._answers(self.state, resource))
 
     def _is_configured(self, resource: str) -> bool:
-        return self.state is not None and bool(Explainer(self.state.situation).answers(resource))
+        return self.state is not None and bool(Explainer(self.state.placement).answers(resource))
 
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
@@ -171,7 +171,7 @@ def _down(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
         return list(dict.fromkeys((*(outage.name for outage in state.outages), *state.fence_devices_down)))
     return [
         name
-        for name, instances in instances_by_name(earlier.situation.moment).items()
+        for name, instances in instances_by_name(earlier.placement.cluster).items()
         if not any(instance.active_on for instance in instances)
     ]
 
@@ -195,11 +195,11 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
 
 
 def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[PlacementAnswer]:
-    moment = state.situation.moment
-    answers = Explainer(state.situation).answers(resource)
+    cluster = state.placement.cluster
+    answers = Explainer(state.placement).answers(resource)
     if not answers:
         names = dict.fromkeys(
-            base_name(member.id) for top in moment.resources for member in top.walk() if not member.removed
+            base_name(member.id) for top in cluster.resources for member in top.walk() if not member.removed
         )
         raise click.BadParameter(
             f"{resource!r} is not a resource of this cluster; {_available_names(names)}.", param_hint="RESOURCE"

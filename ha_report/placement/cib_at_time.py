@@ -38,13 +38,13 @@ class EvaluatedCib(NamedTuple):
 
     file: str
     time_us: int | None
-    situation: SchedulerResult
+    placement: SchedulerResult
 
     def explainer(self) -> Explainer:
         """Return an explainer for the placement in this CIB."""
         from ha_report.placement.reasons.explain import Explainer  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-        return Explainer(self.situation)
+        return Explainer(self.placement)
 
 
 @per_incident
@@ -131,7 +131,7 @@ class LatestCib(NamedTuple):
     """The latest CIB as the scheduler reads it."""
 
     file: str
-    moment: ClusterModel
+    cluster: ClusterModel
     has_state: bool
 
     def source(self, line: int | None) -> Source | None:
@@ -143,7 +143,7 @@ class LatestCib(NamedTuple):
 def scheduled(incident: Incident) -> LatestCib | None:
     """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
     if state := latest(incident):
-        return LatestCib(state.file, state.situation.moment, has_state=True)
+        return LatestCib(state.file, state.placement.cluster, has_state=True)
     for file, read in reversed(incident.cibs.items()):
         if (root := read()) is not None:
             from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler

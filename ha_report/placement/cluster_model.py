@@ -39,7 +39,7 @@ class ClusterModel:
         """Return the resource whose id or history id is `name`."""
         return self.by_id.get(name or "") or self.by_history_id.get(name or "")
 
-    def set_place_of_all(self, resource: Resource, score: int) -> None:
+    def add_score_on_all_nodes(self, resource: Resource, score: int) -> None:
         """Add a score for a resource on all nodes."""
         for node in self.nodes:
             resource.add_score(node, score)

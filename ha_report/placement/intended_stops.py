@@ -32,7 +32,7 @@ def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     state = latest(incident) if impaired_resources(incident) else None
     if state is None:
         return {}
-    cluster = state.situation.moment
+    cluster = state.placement.cluster
     if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
         return {}
     explainer, unpromoted, found = state.explainer(), promoted_nowhere(incident), {}
@@ -84,7 +84,7 @@ def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
 def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
     """Return whether booth handed a ticket to another site without an error, or this site never had it."""
     state = latest(incident)
-    recorded = state.situation.moment.tickets.get(ticket) if state else None
+    recorded = state.placement.cluster.tickets.get(ticket) if state else None
     if recorded is None or is_true(recorded.get("granted")):  # unknown to the cluster, or in standby
         return False
     if "owner" in recorded:

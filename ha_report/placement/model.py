@@ -177,7 +177,7 @@ class Resource:
         self.active_on: list[Node] = []
         self.assigned_to: Node | None = None
         self.assigned_score = 0  # that of the node when it was chosen
-        self.places: NodeScores = {}
+        self.node_scores: NodeScores = {}
         self.probed_on: set[str] = set()
         self.history_id: str | None = None
         self.pending_action: str | None = None
@@ -291,9 +291,9 @@ class Resource:
         """Add to a node's score for this resource and all its descendants."""
         for inner in self.children:
             inner.add_score(node, score)
-        node_score = self.places.get(node.id)
+        node_score = self.node_scores.get(node.id)
         if node_score is None:
-            node_score = self.places[node.id] = NodeScore(node, node.score, node.probes)
+            node_score = self.node_scores[node.id] = NodeScore(node, node.score, node.probes)
         node_score.score = score_sum(node_score.score, score)
 
 

@@ -93,8 +93,8 @@ def _decided(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
     state = state_at(incident, time_us)
     if state is None or state.time_us != time_us:
         return
-    placement = evaluated(incident, state).situation
-    for unit in units_of(placement.moment.resources, name):
+    placement = evaluated(incident, state).placement
+    for unit in units_of(placement.cluster.resources, name):
         before, after = unit[0].current_node, _target(placement, unit)
         if before is after or (before is None and unit[0].removed):
             continue
@@ -120,7 +120,7 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
     state = state_at(incident, time_us - 1)
     if state is None or node is None:
         return ()
-    answers = Explainer(evaluated(incident, state).situation).answers(name)
+    answers = Explainer(evaluated(incident, state).placement).answers(name)
     if not answers:
         text = Phrase("The resource had just been added")
         return (Reason("new", text),)

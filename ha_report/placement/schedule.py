@@ -198,9 +198,9 @@ def _apply_location(resource: Resource, location: Location, *, with_scores: bool
 
 
 def _add_score(resource: Resource, location: Location, identifier: str, score: int) -> None:
-    node_score = resource.places.get(identifier)
+    node_score = resource.node_scores.get(identifier)
     if node_score is None:
-        node_score = resource.places[identifier] = NodeScore(location.nodes[identifier], score)
+        node_score = resource.node_scores[identifier] = NodeScore(location.nodes[identifier], score)
     else:
         node_score.score = score_sum(node_score.score, score)
     if node_score.probes < location.probes:
@@ -215,7 +215,7 @@ def _apply_stickiness(cluster: ClusterModel, resource: Resource) -> None:
             _apply_stickiness(cluster, inner)
     elif resource.managed and resource.stickiness > 0 and len(resource.active_on) == 1:
         node = resource.active_on[0]
-        if is_on(cluster.options, "symmetric-cluster") or node.id in resource.places:
+        if is_on(cluster.options, "symmetric-cluster") or node.id in resource.node_scores:
             resource.add_score(node, resource.stickiness)
 
 
@@ -232,7 +232,7 @@ def _apply_exclusive_discovery(resource: Resource, node: Node) -> None:
         return
     for inner in resource.children:
         _apply_exclusive_discovery(inner, node)
-    node_score = resource.places.get(node.id)
+    node_score = resource.node_scores.get(node.id)
     if node_score is not None and node_score.probes != Probes.EXCLUSIVE:
         node_score.score = -INFINITY
 

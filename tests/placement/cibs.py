@@ -91,7 +91,7 @@ def decided(text):
     """Return what will run where, such as "app node01 promoted, db node02"."""
     found = situation(text)
     resources = (
-        inner for outer in found.moment.resources for inner in outer.walk() if inner.kind == ResourceKind.PRIMITIVE
+        inner for outer in found.cluster.resources for inner in outer.walk() if inner.kind == ResourceKind.PRIMITIVE
     )
     places = (
         f"{base_name(resource.id)} {resource.assigned_to.name}{' promoted' * found.blocks.is_promoted(resource)}"

@@ -202,5 +202,5 @@ def test_nodes_are_in_the_order_of_their_numbers_and_need_an_id():
 
 def test_what_only_runs_on_a_node_that_has_to_be_fenced_is_held_back():
     text = cib(APP + FENCE_DEVICE, states=[runs("node02", "app", terminate="true")], stonith_enabled="true")
-    moment = situation(text).moment
+    moment = situation(text).cluster
     assert is_held_back(moment, [moment.resource("app")])

@@ -173,7 +173,7 @@ FENCED = {
 @pytest.mark.parametrize("name", FENCED)
 def test_these_nodes_are_unclean(name):
     text, expected = FENCED[name]
-    assert {node.name: node.unclean_reason for node in situation(text).moment.nodes if node.unclean} == expected
+    assert {node.name: node.unclean_reason for node in situation(text).cluster.nodes if node.unclean} == expected
 
 
 @pytest.mark.parametrize(
@@ -187,7 +187,7 @@ def test_these_nodes_are_unclean(name):
     ids=["not probed", "probed", "failed", "arrived"],
 )
 def test_after_a_migration_the_history_of_the_target_says_where_a_resource_may_be(results, nodes):
-    app = situation(migrating(*results)).moment.resource("app")
+    app = situation(migrating(*results)).cluster.resource("app")
     assert sorted(node.name for node in app.active_on) == nodes
 
 
@@ -253,5 +253,5 @@ def promoted_monitor(interval, value):
     ],
 )  # fmt: skip
 def test_on_fail_comes_from_operations_templates_and_defaults(text, task, interval_ms, expected):
-    moment = situation(text).moment
+    moment = situation(text).cluster
     assert on_fail_of(moment, moment.resource("app"), task, interval_ms) == expected

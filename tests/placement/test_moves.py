@@ -78,7 +78,7 @@ def test_an_input_without_the_state_of_nodes_does_not_count(read):
 
 def test_a_gathered_cib_is_evaluated_for_the_end_of_the_logs(read):
     files = {"node01/cib.xml": cib()} | log(("12:00:00", "Start app ( node01 )"), day="2019-03-04")
-    assert read(files, latest).situation.moment.now.isoformat() == "2019-03-04T12:00:00+00:00"
+    assert read(files, latest).placement.cluster.now.isoformat() == "2019-03-04T12:00:00+00:00"
 
 
 MOVES = {

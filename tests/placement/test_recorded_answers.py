@@ -53,7 +53,7 @@ def remedies_by_kind():
     for text in (*REASONS.values(), *SITUATIONS.values()):
         decided = situation(text)
         explainer = Explainer(decided)
-        answers = (answer for resource in instances_by_name(decided.moment) for answer in explainer.answers(resource))
+        answers = (answer for resource in instances_by_name(decided.cluster) for answer in explainer.answers(resource))
         for reason in (reason for answer in answers for reason in answer.reasons):
             found.setdefault(reason.kind, remedies(incident_with("2.1.10", "crmsh"), reason))
     lines = [f"{kind}:\n" + "".join(f"    {step}\n" for step in found[kind]) for kind in sorted(found) if found[kind]]
@@ -67,7 +67,7 @@ def written(name):
     if name in TABLES:
         return table(name)
     decided = situation(SITUATIONS[name])
-    moment, explainer, lines = decided.moment, Explainer(decided), [f"== {name}"]
+    moment, explainer, lines = decided.cluster, Explainer(decided), [f"== {name}"]
     for resource in (resource for resource in instances_by_name(moment) if resource != "st"):  # the fence device
         for answer in explainer.answers(resource):
             stays = ", and stays" if answer.stays else ""

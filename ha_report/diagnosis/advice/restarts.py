@@ -118,7 +118,7 @@ def _restart_graph(incident: Incident) -> _RestartGraph | None:
         state = next((evaluated(incident, file) for file in files), None)
     if state is None:
         return None
-    moment = state.situation.moment
+    moment = state.placement.cluster
     follows = defaultdict(list)
     for first, then in (*_by_structure(moment), *_by_order(moment)):
         follows[first].append(then)

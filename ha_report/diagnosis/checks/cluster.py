@@ -157,7 +157,7 @@ class CheckedService(NamedTuple):
 def services(incident: Incident) -> list[CheckedService]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
     cib = scheduled(incident)
-    absent = frozenset(node.name for node in (cib.moment.nodes if cib else ()) if not node.is_available)
+    absent = frozenset(node.name for node in (cib.cluster.nodes if cib else ()) if not node.is_available)
     found = []
     for resource in primitives(incident):
         instances = instances_of(incident).get(resource.id)
@@ -174,7 +174,7 @@ def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     """Return the instances of each primitive outside bundles."""
     cib = scheduled(incident)
     found = defaultdict(list)
-    for outer in cib.moment.resources if cib else ():
+    for outer in cib.cluster.resources if cib else ():
         for inner in outer.walk() if outer.kind != ResourceKind.BUNDLE else ():
             if inner.kind == ResourceKind.PRIMITIVE and not inner.removed:
                 found[base_name(inner.id)].append(inner)
@@ -203,8 +203,8 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
     The health of nodes does not count, as it passes.
     """
     cib = scheduled(incident)
-    nodes = [node for node in cib.moment.nodes if not node.is_in_bundle] if cib else []
-    is_symmetric = cib is not None and is_on(cib.moment.options, "symmetric-cluster")
+    nodes = [node for node in cib.cluster.nodes if not node.is_in_bundle] if cib else []
+    is_symmetric = cib is not None and is_on(cib.cluster.options, "symmetric-cluster")
     is_exclusive = any(holder.exclusive_probes for holder in with_ancestors(resource))
     scores = {node.id: 0 for node in nodes if is_symmetric and not is_exclusive}
     for location in (location for holder in with_ancestors(resource) for location in holder.locations):

@@ -49,7 +49,7 @@ def _leftover_constraints(incident: Incident) -> Verdicts:
 
 def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
     cib = scheduled(incident)
-    resource = cib.moment.resource(name) if cib else None
+    resource = cib.cluster.resource(name) if cib else None
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(LEFT_BY_MOVES)):
         return  # its lifetime has ended
     nodes = len(allowed_nodes(incident, resource)) if resource else None
@@ -83,11 +83,11 @@ def _fail_counts(incident: Incident) -> Verdicts:
     if cib is None or not cib.has_state:
         yield NO_CIB
         return
-    failed = [node for node in cib.moment.nodes if any(name.startswith("fail-count") for name in node.attributes)]
+    failed = [node for node in cib.cluster.nodes if any(name.startswith("fail-count") for name in node.attributes)]
     for service in services(incident):
         name, instance = service.configured.id, service.instances[0]
         barred = [
-            node for node in failed if node.name in service.spares and reaches_threshold(cib.moment, instance, node)
+            node for node in failed if node.name in service.spares and reaches_threshold(cib.cluster, instance, node)
         ]
         if not barred:
             yield PASSED
@@ -95,7 +95,7 @@ def _fail_counts(incident: Incident) -> Verdicts:
         names = [node.name for node in barred]
         yield Violation(
             "barred",
-            [cib.source(fail_count(cib.moment, instance, node).line) for node in barred],
+            [cib.source(fail_count(cib.cluster, instance, node).line) for node in barred],
             [CLEAN_UP, *(cleanup(incident, name, node) for node in names)],
             at_most=failing_if(service.has_no_spare_but(names) and not instance.failure_timeout_ms),
             resource=name,
@@ -132,7 +132,7 @@ def _maintenance(incident: Incident) -> Verdicts:
 def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | None]:
     """Return the line of the CIB with an attribute or the state of a node, else that of a status."""
     cib = scheduled(incident)
-    if cib and (node := cib.moment.node(name)):
+    if cib and (node := cib.cluster.node(name)):
         return [cib.source(line_of(node.attributes.get(attribute)) or node.state_line or node.line)]
     return [Source(line.file, line.line) for line in status_line(incident, name)]
 
@@ -162,9 +162,9 @@ def _spare_node(incident: Incident) -> Verdicts:
 @check("capacity")
 def _capacity(incident: Incident) -> Verdicts:
     cib = scheduled(incident)
-    if cib is None or (placement_strategy(cib.moment) != "default" and not cib.has_state):
+    if cib is None or (placement_strategy(cib.cluster) != "default" and not cib.has_state):
         yield NO_CIB
-    elif placement_strategy(cib.moment) != "default":
+    elif placement_strategy(cib.cluster) != "default":
         moving: dict[str, list[Resource]] = defaultdict(list)
         for service in filter(_moves, services(incident)):
             moving[service.runs_on[0]].append(service.instances[0])
@@ -181,7 +181,7 @@ def _moves(service: CheckedService) -> bool:
 
 def _room_for(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
     """Return the first kind of capacity of which the other nodes together have too little left."""
-    others = [node for node in cib.moment.nodes if node.is_available and node.name != lost]
+    others = [node for node in cib.cluster.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()
     for resource in resources:
         needs.update(resource.utilization)

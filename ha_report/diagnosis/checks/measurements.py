@@ -98,7 +98,7 @@ def _duration_ms(event: Event, begin_us: int | None) -> float | None:
 def _recorded(incident: Incident) -> Iterator[_Run]:
     """Yield the last runs in the history of the CIB."""
     cib = scheduled(incident)
-    for (node, name), history in cib.moment.histories.items() if cib else ():
+    for (node, name), history in cib.cluster.histories.items() if cib else ():
         for entry in children(history, "lrm_rsc_op"):
             call, duration_ms, interval_ms, changed = (
                 whole_number(entry.attrib.get(key)) for key in ("call-id", "exec-time", "interval", "last-rc-change")

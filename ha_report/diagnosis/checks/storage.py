@@ -226,7 +226,7 @@ def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, So
 
 def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
     value, cib = incident.attributes[node][name].strip(), scheduled(incident)
-    in_cib = cib.moment.node(node) if cib else None
+    in_cib = cib.cluster.node(node) if cib else None
     if cib and in_cib and in_cib.attributes.get(name) == value:
         return cib.source(line_of(in_cib.attributes[name]))
     return next((Source(line.file, line.line) for line in status_line(incident, "", name, value)), None)

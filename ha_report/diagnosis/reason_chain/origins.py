@@ -115,7 +115,7 @@ def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
 
 def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
     state, ticket = latest(incident), reason.name or ""
-    recorded = state.situation.moment.tickets.get(ticket, {}) if state else {}
+    recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
     held = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
@@ -172,7 +172,7 @@ def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
 def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the resource that takes most of the capacity which another one lacks on a node."""
     state, name = latest(incident), reason.name or ""
-    resources = [part for top in state.situation.moment.resources for part in top.walk()] if state else []
+    resources = [part for top in state.placement.cluster.resources for part in top.walk()] if state else []
     placed = (
         each for each in resources if not each.children and each.assigned_to and each.assigned_to.name == reason.node
     )
@@ -190,10 +190,10 @@ def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
 def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the nodes that have to be fenced before a planned start (`requires` in Pacemaker Explained)."""
     state = latest(incident)
-    for node in state.situation.moment.nodes if state and reason.name == "requires" else ():
+    for node in state.placement.cluster.nodes if state and reason.name == "requires" else ():
         if state and node.unclean and not node.is_guest:
             text = Phrase("The start waits until {node} is fenced", node=node.name)
-            lost = next(node_reasons(state.situation.moment, node))
+            lost = next(node_reasons(state.placement.cluster, node))
             yield Reason("fencing-pending", text, node=node.name, because=(lost,))
 
 

@@ -33,7 +33,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
         return None
     from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    moment, explainer = state.situation.moment, state.explainer()
+    moment, explainer = state.placement.cluster, state.explainer()
     instances, nodes = instances_by_name(moment), len(moment.nodes)
     held_back = [name for name, found in instances.items() if is_held_back(moment, found)]
     fits = len(instances) * nodes <= FEW_ANSWERS

@@ -59,7 +59,7 @@ def _apply_to_scores(dependent: Resource, primary: Resource, colocation: Colocat
     target = primary.assigned_to
     if target is None and colocation.score < 0:
         return
-    work = copy_scores(dependent.places)
+    work = copy_scores(dependent.node_scores)
     value = colocation_attribute(target, colocation, primary)
     for node_score in work.values():
         if target is None:
@@ -70,7 +70,7 @@ def _apply_to_scores(dependent: Resource, primary: Resource, colocation: Colocat
         elif colocation.score >= INFINITY:
             node_score.score = -INFINITY
     if abs(colocation.score) >= INFINITY or any_node_allowed(work):
-        dependent.places = work
+        dependent.node_scores = work
 
 
 def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Colocation) -> int:
@@ -136,7 +136,7 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
 
 def keep_only(dependent: Resource, scores: dict[str, int]) -> None:
     """Ban a resource from the nodes that are not in `scores`, and add the scores to the others."""
-    for identifier, node_score in dependent.places.items():
+    for identifier, node_score in dependent.node_scores.items():
         node_score.score = score_sum(node_score.score, scores[identifier]) if identifier in scores else -INFINITY
 
 
@@ -161,7 +161,11 @@ def compatible_instance(
 ) -> Resource | None:
     """Return the instance of `clone` on the dependent's node, or on its best allowed node if it is unassigned."""
     node = dependent.only_node()
-    nodes = [node] if node is not None else [node_score.node for node_score in best_nodes_first(dependent.places, None)]
+    nodes = (
+        [node]
+        if node is not None
+        else [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
+    )
     return next(
         (instance for node in nodes for instance in clone.children if _matches(instance, node, role, colocation)), None
     )
@@ -185,7 +189,7 @@ def _prefer(dependent: Resource, clone: Resource, node: Node, colocation: Coloca
     if colocation.score >= INFINITY:
         return
     value = colocation_attribute(node, colocation, clone)
-    for node_score in dependent.places.values():
+    for node_score in dependent.node_scores.values():
         if colocation_attribute(node_score.node, colocation, dependent) == value:
             node_score.score = score_sum(node_score.score, colocation.score)
 
@@ -226,7 +230,9 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
 def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | None:
     node = dependent.only_node()
     nodes = (
-        [node] if node and node.host else [node_score.node for node_score in best_nodes_first(dependent.places, None)]
+        [node]
+        if node and node.host
+        else [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
     )
     containers = [replica.container for replica in bundle.replicas]
     return next(

@@ -60,7 +60,7 @@ class Assigner:
         resource.assigning = True
         self._apply_colocations(resource)
         self._apply_roles(resource)
-        self.scores |= {(resource, name): node_score.score for name, node_score in resource.places.items()}
+        self.scores |= {(resource, name): node_score.score for name, node_score in resource.node_scores.items()}
         self._choose(resource, prefer, stop_if_fail=stop_if_fail)
         resource.assigning = False
         if resource.is_connection:
@@ -81,17 +81,17 @@ class Assigner:
     def _apply_this_with(self, resource: Resource, colocation: Colocation) -> None:
         """Apply a colocation; undo it if it leaves no node and is only for promotion or has a finite negative score."""
         is_optional = colocation.dependent_role >= Role.PROMOTED or -INFINITY < colocation.score < 0
-        before = copy_scores(resource.places) if is_optional else None
+        before = copy_scores(resource.node_scores) if is_optional else None
         if colocation.primary.unassigned:
             self.assign(colocation.primary)
         apply(resource, colocation.primary, colocation, for_dependent=True)
-        if before is not None and not any_node_allowed(resource.places):
-            resource.places = before
+        if before is not None and not any_node_allowed(resource.node_scores):
+            resource.node_scores = before
 
     def _apply_roles(self, resource: Resource) -> None:
         cluster = self._cluster
         if resource.next_role == Role.STOPPED:
-            cluster.set_place_of_all(resource, -INFINITY)
+            cluster.add_score_on_all_nodes(resource, -INFINITY)
         elif resource.next_role > resource.role and not cluster.quorate and cluster.no_quorum_policy == "freeze":
             resource.next_role = resource.role
         if is_on(cluster.options, "fencing-enabled") and not cluster.has_fencing:
@@ -108,7 +108,7 @@ class Assigner:
         elif is_on(cluster.options, "stop-all-resources"):
             assign_to_node(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:
-            self.loads[resource] = {name: node_score.node.assigned for name, node_score in resource.places.items()}
+            self.loads[resource] = {name: node_score.node.assigned for name, node_score in resource.node_scores.items()}
             most_free = ban_insufficient_capacity(cluster, resource)
             if resource.unassigned:
                 node_score = self._best(resource, prefer or most_free)
@@ -117,11 +117,11 @@ class Assigner:
     def _best(self, resource: Resource, prefer: Node | None) -> NodeScore | None:
         """Return the node with the best score; ties go to `prefer`, then to the current node."""
         current = resource.current_node
-        node_scores = best_nodes_first(resource.places, current, placement_strategy(self._cluster))
+        node_scores = best_nodes_first(resource.node_scores, current, placement_strategy(self._cluster))
         if not node_scores:
             return None
         best = node_scores[0]
-        preferred = resource.places.get(prefer.id) if prefer is not None else None
+        preferred = resource.node_scores.get(prefer.id) if prefer is not None else None
         if preferred is not None and preferred.score >= best.score and preferred.is_open:
             return preferred
         parent = resource.parent
@@ -189,7 +189,7 @@ class Assigner:
             self._replica(replica, prefer, stop_if_fail=stop_if_fail)
         if bundle.child is not None:
             inside = {replica.node.id for replica in bundle.replicas if replica.node is not None}
-            for name, node_score in bundle.child.places.items():
+            for name, node_score in bundle.child.node_scores.items():
                 node_score.score = 0 if name in inside else -INFINITY
             self.assign(bundle.child, prefer, stop_if_fail=stop_if_fail)
         bundle.assigning = bundle.unassigned = False
@@ -205,7 +205,7 @@ class Assigner:
             self.assign(connection, prefer, stop_if_fail=stop_if_fail)
         if child is None or child.parent is None:
             return
-        for node_score in child.places.values():
+        for node_score in child.node_scores.values():
             if node_score.node is not replica.node:
                 node_score.score = -INFINITY
             elif not reaches_threshold(self._cluster, child, node_score.node):

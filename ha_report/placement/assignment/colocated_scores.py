@@ -53,7 +53,9 @@ def add_dependent_scores(colocation: Colocation, primary: Resource) -> None:
     if has_influence(colocation):
         selection = Selection(only_active=True, only_positive=primary.kind == ResourceKind.CLONE)
         factor = colocation.score / INFINITY
-        primary.places = add_scores(colocation.dependent, primary, primary.places, colocation, factor, selection)
+        primary.node_scores = add_scores(
+            colocation.dependent, primary, primary.node_scores, colocation, factor, selection
+        )
 
 
 def add_scores(
@@ -86,7 +88,7 @@ def _add_scores(
     selection: Selection,
 ) -> NodeScores:
     if node_scores is None or colocation is None:
-        work, target = copy_scores(source.places), source
+        work, target = copy_scores(source.node_scores), source
     else:
         work = copy_scores(node_scores)
         _add_matching(work, source, target, colocation, factor, only_positive=selection.only_positive)
@@ -141,13 +143,13 @@ def _ignores_negative_preference(colocation: Colocation, score: int) -> bool:
 
     It counts only if the dependent has influence, has just one allowed node, and outweighs the primary's stickiness.
     """
-    allowed = sum(node_score.score >= 0 for node_score in colocation.dependent.places.values())
+    allowed = sum(node_score.score >= 0 for node_score in colocation.dependent.node_scores.values())
     return colocation.primary.stickiness >= -score or not has_influence(colocation) or allowed != 1
 
 
 def _best_scores(colocation: Colocation, source: Resource) -> dict[str | None, int]:
     """Return the best node score of `source` for each value of the colocation's node-attribute."""
-    node_scores = source.places
+    node_scores = source.node_scores
     group = source.parent
     is_later_member = group is not None and group.kind == ResourceKind.GROUP and group.children[0] is not source
     if source is colocation.dependent and colocation.explicit and is_later_member and group is not None:

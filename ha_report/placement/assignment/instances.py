@@ -24,7 +24,7 @@ class Assign(Protocol):
 
 def _parent_node_scores(instance: Resource) -> NodeScores:
     """Return the node scores of an instance's clone or bundle, which also count the instances on each node."""
-    return instance.places if instance.parent is None else instance.parent.places
+    return instance.node_scores if instance.parent is None else instance.parent.node_scores
 
 
 def _number(resource: Resource) -> int:
@@ -69,7 +69,7 @@ def _allowed_current_node(instance: Resource) -> tuple[Node | None, bool]:
     node = instance.current_node
     if node is None:
         return None, False
-    node_score = instance.places.get(node.id)
+    node_score = instance.node_scores.get(node.id)
     return (None, True) if node_score is None or node_score.score < 0 else (node, False)
 
 
@@ -90,7 +90,7 @@ def _colocated_score(instance: Resource, node: Node) -> int:
 def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource, instances: list[Resource]) -> None:
     """Assign instances up to the maximum, first those that can stay where they run."""
     available = 0
-    for node_score in collective.places.values():
+    for node_score in collective.node_scores.values():
         node_score.count = 0
         available += node_score.node.is_available
     optimal = max(collective.instance_max // available if available else 0, 1)
@@ -106,7 +106,7 @@ def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource
         if not instance.unassigned:
             continue
         if assigned >= collective.instance_max:
-            cluster.set_place_of_all(instance, -INFINITY)
+            cluster.add_score_on_all_nodes(instance, -INFINITY)
         elif _assign(assign, collective, instance, None) is not None:
             assigned += 1
 
@@ -124,26 +124,26 @@ def _assign_to_current_node(
     assign: Assign, collective: Resource, instance: Resource, node: Node, available: int
 ) -> bool:
     """Try to keep an instance on `node`; if another node wins, reserve that for another instance and retry."""
-    node_score = instance.places.get(node.id)
+    node_score = instance.node_scores.get(node.id)
     if node_score is None or not node_score.is_open:
         return False
-    before = {part: part.places for part in instance.walk()}
-    shared, chosen = collective.places, None
+    before = {part: part.node_scores for part in instance.walk()}
+    shared, chosen = collective.node_scores, None
     for part, node_scores in before.items():
-        part.places = copy_scores(node_scores)
-    collective.places = copy_scores(shared)
+        part.node_scores = copy_scores(node_scores)
+    collective.node_scores = copy_scores(shared)
     for _ in range(available):
         chosen = _assign(assign, collective, instance, node)
         if chosen is node:
             break
         for part, node_scores in before.items():
-            part.places = copy_scores(node_scores)
+            part.node_scores = copy_scores(node_scores)
         if chosen is None:
             instance.unassigned = True
             break
         unassign(instance)
         chosen = None
-    collective.places = shared
+    collective.node_scores = shared
     if chosen is not None:
         _count(instance, chosen)
     return chosen is not None
@@ -158,14 +158,14 @@ def _count(instance: Resource, node: Node) -> None:
 def _assign(assign: Assign, collective: Resource, instance: Resource, prefer: Node | None) -> Node | None:
     if instance.assigning:
         return None
-    for name, node_score in instance.places.items():
+    for name, node_score in instance.node_scores.items():
         shared = _parent_node_scores(instance).get(name)
         is_full = shared is None or shared.score < 0 or shared.count >= collective.node_max
         if is_full or instance.removed or not node_score.node.is_available:
             node_score.score = -INFINITY
             for inner in instance.children:
-                if name in inner.places:
-                    inner.places[name].score = -INFINITY
+                if name in inner.node_scores:
+                    inner.node_scores[name].score = -INFINITY
     chosen = assign(instance, prefer, stop_if_fail=prefer is None)
     if chosen is not None:
         _count(instance, chosen)

@@ -19,7 +19,7 @@ from ha_report.placement.model import Node, NodeScore, Resource, Role
 def add_promotion_scores(clone: Resource) -> None:
     """Prefer nodes on which an instance can be promoted."""
     for instance in clone.children:
-        for node_score in instance.places.values():
+        for node_score in instance.node_scores.values():
             if not node_score.node.is_available:
                 continue
             score = promotion_score(instance, node_score.node) or 0
@@ -52,7 +52,7 @@ def _attribute(resource: Resource, node: Node, name: str) -> str | None:
 
 def _applies(resource: Resource, node: Node) -> bool:
     """Return whether a node's score is for this instance, and not for another one that runs there."""
-    node_score = resource.places.get(node.id)
+    node_score = resource.node_scores.get(node.id)
     if node_score is None or node_score.score < 0:
         return False
     if not resource.unique:
@@ -67,7 +67,7 @@ def _applies(resource: Resource, node: Node) -> bool:
 
 def set_roles(cluster: ClusterModel, clone: Resource) -> None:
     """Promote the instances with the highest priority, up to the maximum."""
-    for node_score in clone.places.values():
+    for node_score in clone.node_scores.values():
         node_score.count = 0
     for instance in clone.children:
         _set_priority(clone, instance)
@@ -103,17 +103,19 @@ def _sort(cluster: ClusterModel, clone: Resource) -> None:
     clone.promotion_sorted = clone.sharing_scores = True
     for instance in clone.children:
         node = instance.only_node()
-        if instance.promotion_priority >= 0 and node is not None and node.id in clone.places:
-            node_score = clone.places[node.id]
+        if instance.promotion_priority >= 0 and node is not None and node.id in clone.node_scores:
+            node_score = clone.node_scores[node.id]
             node_score.score = score_sum(instance.promotion_priority, node_score.score)
     selection = Selection(only_active=True, only_positive=True)
     for colocation in with_this(clone):
         if colocation.primary_role == Role.PROMOTED and has_influence(colocation):
             factor = colocation.score / INFINITY
-            clone.places = add_scores(colocation.dependent, clone, clone.places, colocation, factor, selection)
+            clone.node_scores = add_scores(
+                colocation.dependent, clone, clone.node_scores, colocation, factor, selection
+            )
     for ticket in clone.tickets:
         if ticket.role == Role.PROMOTED and not has_ticket(cluster, ticket.ticket):
-            cluster.set_place_of_all(clone, -INFINITY)
+            cluster.add_score_on_all_nodes(clone, -INFINITY)
     for instance in clone.children:
         _set_promotion_priority(clone, instance)
     clone.children.sort(key=cmp_to_key(_compare))
@@ -126,8 +128,8 @@ def _set_promotion_priority(clone: Resource, instance: Resource) -> None:
         instance.promotion_priority = INFINITY
     elif node is None:
         instance.promotion_priority = -INFINITY
-    elif instance.promotion_priority >= 0 and node.id in clone.places:
-        instance.promotion_priority = clone.places[node.id].score
+    elif instance.promotion_priority >= 0 and node.id in clone.node_scores:
+        instance.promotion_priority = clone.node_scores[node.id].score
 
 
 def _compare(first: Resource, second: Resource) -> int:
@@ -165,6 +167,6 @@ def _promotion_node(clone: Resource, instance: Resource) -> NodeScore | None:
             return None
     elif instance.priority < 0 or not node.is_available or (node.launcher and not node.launcher.assigned_to):
         return None
-    node_score = clone.places.get(node.id)
+    node_score = clone.node_scores.get(node.id)
     is_full = node_score is not None and node_score.count >= clone.promoted_node_max and instance.managed
     return None if is_full else node_score

@@ -33,7 +33,7 @@ def _is_multiply_active(resource: Resource) -> bool:
 
 def _apply_multiple_active(cluster: ClusterModel, resource: Resource) -> None:
     if resource.multiple_active == "stop_only":
-        resource.places = {node.id: NodeScore(node, -INFINITY, node.probes) for node in cluster.nodes}
+        resource.node_scores = {node.id: NodeScore(node, -INFINITY, node.probes) for node in cluster.nodes}
         resource.bans.append(Ban(None, "multiply-active", None))
     elif resource.multiple_active == "block":
         resource.managed, resource.blocked = False, True

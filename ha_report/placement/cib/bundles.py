@@ -105,15 +105,15 @@ def _connect(cluster: ClusterModel, bundle: Resource, replica: Replica, inner: R
     node.score, node.probes = -INFINITY, Probes.NEVER
     for resource in cluster.resources:
         for part in resource.walk():
-            if node.id in part.places:
-                part.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
+            if node.id in part.node_scores:
+                part.node_scores[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     replica.node = node
-    inner.places = {node.id: NodeScore(node, 500, Probes.EXCLUSIVE)}
+    inner.node_scores = {node.id: NodeScore(node, 500, Probes.EXCLUSIVE)}
     if inner.parent is not None:
-        inner.parent.places[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
+        inner.parent.node_scores[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     meta = {"internal_rsc": "true", "container": replica.container.id}
     connection = _implied(cluster, bundle, name, "pacemaker", "remote", meta)
-    for node_score in connection.places.values():
+    for node_score in connection.node_scores.values():
         if node_score.node.is_remote:
             node_score.score = -INFINITY
     replica.connection, node.connection = connection, connection

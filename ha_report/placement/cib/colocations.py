@@ -186,7 +186,7 @@ def _colocate_with_launcher(resource: Resource) -> None:
         else:
             guest = next((inner for inner in launcher.launched if inner.is_connection), None)
         if guest is not None:
-            for node_score in resource.places.values():
+            for node_score in resource.node_scores.values():
                 if node_score.node.connection is not guest:
                     node_score.score = -INFINITY
         else:
@@ -197,6 +197,6 @@ def _colocate_with_launcher(resource: Resource) -> None:
 
 
 def _avoid_remote_nodes(resource: Resource) -> None:
-    for node_score in resource.places.values():
+    for node_score in resource.node_scores.values():
         if node_score.node.connection is not None:
             node_score.score = -INFINITY

@@ -207,15 +207,15 @@ def _apply_ticket(cluster: ClusterModel, resource: Resource, constraint: TicketC
     if not is_granted and resource.active_on:
         _lose_ticket(cluster, resource, constraint)
     elif constraint.role != Role.PROMOTED or constraint.loss_policy == "stop":
-        cluster.set_place_of_all(resource, -INFINITY)
+        cluster.add_score_on_all_nodes(resource, -INFINITY)
 
 
 def _lose_ticket(cluster: ClusterModel, resource: Resource, constraint: TicketConstraint) -> None:
     policy, is_affected = constraint.loss_policy, constraint.role in (Role.UNKNOWN, resource.role)
     if policy == "stop" or (policy == "demote" and constraint.role != Role.PROMOTED):
-        cluster.set_place_of_all(resource, -INFINITY)
+        cluster.add_score_on_all_nodes(resource, -INFINITY)
     elif policy == "fence" and is_affected:
-        cluster.set_place_of_all(resource, -INFINITY)
+        cluster.add_score_on_all_nodes(resource, -INFINITY)
         for node in resource.active_on:
             fence(node, "ticket-lost")
     elif policy == "freeze" and is_affected:

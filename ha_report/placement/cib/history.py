@@ -193,7 +193,7 @@ def _removed(cluster: ClusterModel, entry: Element, name: str) -> Resource:
     resource.removed = True
     cluster.resources.append(resource)
     if is_on(cluster.options, "stop-removed-resources"):
-        cluster.set_place_of_all(resource, -INFINITY)
+        cluster.add_score_on_all_nodes(resource, -INFINITY)
     else:
         resource.managed = False
     return resource

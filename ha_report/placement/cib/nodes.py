@@ -200,7 +200,7 @@ def can_fence(cluster: ClusterModel, node: Node) -> bool:
     if cluster.quorate or cluster.no_quorum_policy == "ignore":
         return True
     if node.online and node.is_remote and not is_on(cluster.options, "fence-remote-without-quorum"):
-        return connection is None or all(node_score.node.online for node_score in connection.places.values())
+        return connection is None or all(node_score.node.online for node_score in connection.node_scores.values())
     return node.online
 
 

@@ -230,7 +230,7 @@ def allow_by_default(cluster: ClusterModel, resource: Resource) -> None:
             if node.probes != Probes.NEVER:
                 _allow(resource, node)
     elif resource.is_connection and "container" in resource.meta:
-        cluster.set_place_of_all(resource, 0)
+        cluster.add_score_on_all_nodes(resource, 0)
 
 
 def _allow(resource: Resource, node: Node) -> None:
@@ -238,8 +238,8 @@ def _allow(resource: Resource, node: Node) -> None:
         return
     for inner in resource.children:
         _allow(inner, node)
-    if node.id not in resource.places:
-        resource.places[node.id] = NodeScore(node, node.score, node.probes)
+    if node.id not in resource.node_scores:
+        resource.node_scores[node.id] = NodeScore(node, node.score, node.probes)
 
 
 def parameters_on(cluster: ClusterModel, resource: Resource, node: Node) -> dict[str, str]:

@@ -272,7 +272,7 @@ def _apply_failure(
     if result.status == HARD:
         _ban(result, "hard-error")
     elif result.status == FATAL:
-        cluster.set_place_of_all(resource if resource.unique else resource.top, -INFINITY)
+        cluster.add_score_on_all_nodes(resource if resource.unique else resource.top, -INFINITY)
         _record_ban(result, None, "fatal-error")
     return max(on_fail, strategy), result.entry
 
@@ -311,4 +311,4 @@ def _set_role_after_demote(result: Result, strategy: OnFail) -> None:
 
 def _ban_everywhere(cluster: ClusterModel, resource: Resource) -> None:
     target = resource.top if resource.top.kind == ResourceKind.CLONE and not resource.top.unique else resource
-    target.places = {node.id: NodeScore(node, -INFINITY, node.probes) for node in cluster.nodes}
+    target.node_scores = {node.id: NodeScore(node, -INFINITY, node.probes) for node in cluster.nodes}

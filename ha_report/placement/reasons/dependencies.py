@@ -53,7 +53,7 @@ def _primary_nodes(colocation: Colocation) -> list[Node]:
 
 def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Explain) -> Iterator[Reason]:
     primary_nodes = _primary_nodes(colocation)
-    if node in primary_nodes or not colocation.primary.places:
+    if node in primary_nodes or not colocation.primary.node_scores:
         return
     if colocation.attribute != "#uname" and any(
         candidate.attributes.get(colocation.attribute) == node.attributes.get(colocation.attribute)
@@ -99,7 +99,7 @@ def _needed_by(
     """Yield what has to run with the resource, and may not run on the node."""
     dependent = colocation.dependent
     first = next((part for part in dependent.walk() if not part.children), None)
-    candidate = dependent.places.get(node.id)
+    candidate = dependent.node_scores.get(node.id)
     if first is None or dependent is resource or (candidate is not None and placement.score(first, node) > -INFINITY):
         return
     because, names = explain(dependent, node), [configured_id(ancestor) for ancestor in with_ancestors(resource)]

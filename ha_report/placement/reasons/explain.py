@@ -66,9 +66,9 @@ class Explainer:
 
     def answers(self, name: str) -> list[PlacementAnswer]:
         """Return the answer for a resource on each node where it may be."""
-        units = units_of(self._placement.moment.resources, name)
+        units = units_of(self._placement.cluster.resources, name)
         units = [unit for unit in units if not unit[0].removed or unit[0].active_on]
-        nodes = [node for node in self._placement.moment.nodes if _concerns(units, node)]
+        nodes = [node for node in self._placement.cluster.nodes if _concerns(units, node)]
         return [self.answer(name, units, node) for node in nodes if units]
 
     def answer(self, name: str, units: list[list[Resource]], node: Node) -> PlacementAnswer:
@@ -134,7 +134,7 @@ class Explainer:
             and member.managed
             and member not in blocks
             and member.next_role != Role.STOPPED
-            and not any(capacity_reasons(self._placement.moment, member, node))
+            and not any(capacity_reasons(self._placement.cluster, member, node))
             for member in unit
         )
 
@@ -181,7 +181,7 @@ class Explainer:
         """Return the reasons that hold whatever other resources do."""
         key = unit[0], node.id
         if key not in self._cached_reasons:
-            cluster = self._placement.moment
+            cluster = self._placement.cluster
             found = [reason for member in unit for reason in setting_reasons(cluster, member)]
             found += node_reasons(cluster, node)
             found += [
@@ -259,7 +259,7 @@ class Explainer:
         if not units:
             return ()
         first = units[0][0]
-        everywhere = tuple(_distinct(setting_reasons(self._placement.moment, first)))
+        everywhere = tuple(_distinct(setting_reasons(self._placement.cluster, first)))
         if everywhere or first in self._placement.blocks.starts:
             key = resource, ""
             if everywhere or key in self._in_progress or len(self._in_progress) >= _MAX_DEPTH:
@@ -269,14 +269,14 @@ class Explainer:
                 return (waiting_reason(self._placement.blocks.starts[first], first, self._explain_all),)
             finally:
                 self._in_progress.pop()
-        nodes = [node for node in self._placement.moment.nodes if _concerns(units, node)]
+        nodes = [node for node in self._placement.cluster.nodes if _concerns(units, node)]
         return tuple(reason for node in nodes for reason in self._explain(resource, node)[:1])
 
 
 def _concerns(units: list[list[Resource]], node: Node) -> bool:
     """Return whether a node is relevant to a resource; a bundle node is relevant only to what can run in it."""
     return not node.is_in_bundle or any(
-        node in member.active_on or (node.id in member.places and member.places[node.id].score > -INFINITY)
+        node in member.active_on or (node.id in member.node_scores and member.node_scores[node.id].score > -INFINITY)
         for unit in units
         for member in unit
     )

@@ -27,7 +27,7 @@ from ha_report.translation import Phrase
 
 def limit_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what keeps a resource from a node, whatever the other resources do; the most lasting reason first."""
-    cluster = placement.moment
+    cluster = placement.cluster
     yield from _locations(cluster, resource, node)
     yield from _discovery(cluster, resource, node)
     yield from _kinds_of_nodes(resource, node)
@@ -83,7 +83,7 @@ def bad_health(node: Node, resource: str) -> Reason:
 
 def _discovery(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield the reasons that follow from resource-discovery=exclusive and symmetric-cluster=false."""
-    node_score = resource.places.get(node.id)
+    node_score = resource.node_scores.get(node.id)
     exclusive = [ancestor for ancestor in with_ancestors(resource) if ancestor.exclusive_probes and ancestor.locations]
     if exclusive and (node_score is None or node_score.probes != Probes.EXCLUSIVE) and not node.is_guest:
         location = next(

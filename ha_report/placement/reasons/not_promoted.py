@@ -50,11 +50,11 @@ def _banned(placement: SchedulerResult, resource: Resource, node: Node) -> Itera
                 )
                 clause = Phrase("{id} forbids promotion on {node}", id=location.id, node=node.name)
                 is_generated = location.id.startswith(LEFT_BY_MOVES) or location.id.startswith(BY_DRBD)
-                because = () if is_generated else rule_reasons(placement.moment, location, node)
+                because = () if is_generated else rule_reasons(placement.cluster, location, node)
                 ban = Reason("promotion-ban", text, location.line, location.id, configured_id(ancestor), node.name)
                 yield ban._replace(because=because, clause=clause)
         for ticket in ancestor.tickets:
-            if ticket.role == Role.PROMOTED and not has_ticket(placement.moment, ticket.ticket):
+            if ticket.role == Role.PROMOTED and not has_ticket(placement.cluster, ticket.ticket):
                 text = Phrase(
                     "{resource} needs the ticket {ticket} to be promoted, and it is not active at this site",
                     resource=configured_id(ancestor),

@@ -58,13 +58,13 @@ class PlacementAnswer(NamedTuple):
 class SchedulerResult(NamedTuple):
     """A cluster after the scheduler has assigned its resources."""
 
-    moment: ClusterModel
+    cluster: ClusterModel
     assigner: Assigner
     blocks: Blocks  # what cannot start yet
 
     def score(self, resource: Resource, node: Node) -> int:
         """Return the score of a node for a primitive when the scheduler decided."""
-        node_score = resource.places.get(node.id)
+        node_score = resource.node_scores.get(node.id)
         return self.assigner.scores.get((resource, node.id), node_score.score if node_score is not None else -INFINITY)
 
 

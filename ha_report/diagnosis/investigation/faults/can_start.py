@@ -97,9 +97,12 @@ def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> 
         return {name: value for level in levels for name, value in level.parameters.items()}
     if (cib := scheduled(incident)) is None:
         return None
-    instance, host = cib.moment.resource(resource.id) or cib.moment.resource(f"{resource.id}:0"), cib.moment.node(node)
+    instance, host = (
+        cib.cluster.resource(resource.id) or cib.cluster.resource(f"{resource.id}:0"),
+        cib.cluster.node(node),
+    )
     return (
-        {name: str(value) for name, value in parameters_on(cib.moment, instance, host).items()}
+        {name: str(value) for name, value in parameters_on(cib.cluster, instance, host).items()}
         if instance and host
         else None
     )

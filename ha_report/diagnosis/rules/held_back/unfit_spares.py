@@ -26,7 +26,7 @@ def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
     from ha_report.placement.reasons.limits import bad_health  # noqa: PLC0415 - few clusters use node health
 
     told = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
-    bans = (each for each in state.situation.moment.locations if each.id == "node-health")
+    bans = (each for each in state.placement.cluster.locations if each.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
     if names := sorted(name for name, node in nodes.items() if node.online and name not in told):
         subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
