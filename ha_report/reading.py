@@ -268,8 +268,8 @@ def _is_damage(reason: str) -> bool:
 
 
 def _was_read(entry: InputFile) -> bool:
-    is_of_cluster = entry.format not in (None, *NOT_READ, *SYSTEM_READERS)
-    return entry.bytes > 0 and (is_of_cluster or entry.events > 0)
+    is_made_by_daemon = entry.format not in (None, *NOT_READ, *SYSTEM_READERS)
+    return entry.bytes > 0 and (is_made_by_daemon or entry.events > 0)
 
 
 def _nothing(sources: Sequence[str], problems: list[str]) -> str:

@@ -10,7 +10,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.knowledge.index import event_files, events_in
 from ha_report.knowledge.model import Pattern
-from ha_report.knowledge.toml_files import built_in
+from ha_report.knowledge.toml_files import read_data_file
 
 PAGE = Path(__file__).resolve().parents[1] / "docs/reference/messages.md"
 HEAD = """# Messages
@@ -28,7 +28,7 @@ _WHOLE = 1000  # "1.1" as an end means all of 1.1
 def files() -> Iterator[tuple[str, tuple[Pattern, ...]]]:
     """Yield the topic of each file, and its rows."""
     for name in event_files():
-        yield built_in(name)["topic"], tuple(Pattern(**row) for row in events_in(name))
+        yield read_data_file(name)["topic"], tuple(Pattern(**row) for row in events_in(name))
 
 
 def program_of(row: Pattern) -> str:

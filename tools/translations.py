@@ -45,7 +45,7 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.UNTOLD
     yield from (("ha_report/incident/wording/times.py", text) for _, text in _UNITS)
-    changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.OTHERWISE)
+    changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
     yield from (("ha_report/incident/changes/model.py", text) for text in changes)
     failed = (*unexplained_headline.FAILED.values(), unexplained_headline.FAILED_OTHERWISE)
     yield from (("reports/summary/unexplained_headline.py", text) for text in failed)

@@ -11,7 +11,7 @@ from benchmarks.incidents.names import NODES
 from benchmarks.incidents.truth import Truth
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.results.finding import Aspect
-from ha_report.knowledge.base import Site, built_in_symptoms, using
+from ha_report.knowledge.base import Site, built_in_symptoms, using_site
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
 from reports.exports import report_json
@@ -77,7 +77,7 @@ def without_rows_for(agent: str) -> Site:
 def report_on(folder: Path, site: Site | None = None) -> Data:
     """Return report.json of an incident, without the sentences that rule a cause out: they do not claim what they name."""
     bundle = min(folder.glob("bundle*"))
-    with using(site), read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _problems):
+    with using_site(site), read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _problems):
         findings = findings_of(incident)
         report: Data = report_json.without_events(build_report(incident, findings, version=""))
     ruled_out = [part.sentence for finding in findings for part in finding.parts if part.aspect is Aspect.RULED_OUT]

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
 from ha_report.incident.results.audit import Problem
-from ha_report.knowledge.toml_files import parsed
+from ha_report.knowledge.toml_files import parse_toml
 from ha_report.translation import Phrase
 
 _STRING_KEYS = ("check", "reason", "resource", "node", "cluster")
@@ -32,7 +32,7 @@ class Deviation(NamedTuple):
 def read_deviations(path: Path, checks: Collection[str]) -> list[Deviation]:
     """Return the entries of a file; raises UserError at the first mistake, as a lost entry would raise a false alarm."""
     try:
-        content = parsed(path.read_text("utf-8-sig"))
+        content = parse_toml(path.read_text("utf-8-sig"))
     except OSError as error:
         raise UserError(f"{path} could not be read: {error.strerror}.") from error
     except ValueError as error:

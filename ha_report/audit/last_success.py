@@ -4,12 +4,12 @@ from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.event_lookups import events_of, results_of
 from ha_report.incident.history.model import State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.audit import Fate, ServiceOutcome
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -29,7 +29,7 @@ def with_last_run(incident: Incident, fate: Fate) -> Fate:
 
 
 def _last_ran(incident: Incident, name: str, node: str) -> int | None:
-    if stay := last_good_stay(incident, name, node, None):
+    if stay := last_good_run(incident, name, node, None):
         return stay.end_us or stay.begin_us
     # The CIB keeps the last stop long after the logs have lost it.  A failed start is followed by a stop, too.
     periods = history_of(incident).periods.get(name, {}).get(node, ())
@@ -50,7 +50,7 @@ def last_success_of_device(incident: Incident, device: str) -> str:
     )
     good_monitors = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
     passed = [(row.time_us, row.node) for row in good_monitors if row.time_us and row.node and row.interval_ms]
-    passed += [(stay.begin_us, stay.node) for stay in stays_of(incident, device) if stay.first.is_exact]
+    passed += [(stay.begin_us, stay.node) for stay in run_intervals_of(incident, device) if stay.first.is_exact]
     if not passed:
         return fenced
     time_us, node = max(passed)

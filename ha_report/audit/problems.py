@@ -12,7 +12,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.results.audit import Fate, Problem, Scenario, ServiceOutcome, worst
 from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 
 _MOST_CAUSES, _MOST_LINES = 10, 12
@@ -165,7 +165,7 @@ def _condition(draft: _Draft) -> str:
     if scenario.resources:
         return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
     if len(draft.nodes) > 1:
-        return Phrase("If one of {nodes} is lost", nodes=some(draft.nodes))
+        return Phrase("If one of {nodes} is lost", nodes=abbreviated_list(draft.nodes))
     return Phrase("If {node} is lost", node=scenario.node)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
-from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
+from ha_report.incident.canonical_names import expand_clones_in_statuses, normalise_node_names
 from ha_report.incident.history.final_status import last_status, listed_nodes, listed_resources
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
@@ -12,7 +12,7 @@ from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.nodes.remote_node_actions import name_remote_nodes
-from ha_report.incident.operations.assign_agent_lines import attributed
+from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.merge_records import failed_operations
 from ha_report.incident.requested_window import empty_window_caveats
@@ -29,7 +29,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
 
     A failure is filtered by its own time, not by the time of its reports: the scheduler repeats them much later.
     """
-    name_nodes_alike(readings)
+    normalise_node_names(readings)
     snapshots = sorted(readings.snapshots, key=_by_age)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
@@ -51,7 +51,8 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     incident = Incident(
         sources=sources,
         event_rows=sorted(
-            (event for event in attributed(readings.events, agents) if window.holds(event.time_us)), key=_by_time
+            (event for event in attribute_agent_lines(readings.events, agents) if window.holds(event.time_us)),
+            key=_by_time,
         ),
         failed_operations=failed,
         cluster=_cluster(snapshots, ordered, readings.programs),
@@ -81,7 +82,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
 
 def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     """Set the nodes, resources and attributes of the incident to their last known state."""
-    name_clone_members(incident)
+    expand_clones_in_statuses(incident)
     add_failed_and_inactive(incident)
     incident.strangers = strangers_among(incident)
     for snapshot in incident.snapshots if incident.strangers else ():

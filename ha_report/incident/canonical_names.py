@@ -14,17 +14,17 @@ _ADDRESS = when_used(r"[\d.:]+")
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:
     """Map each of `hosts` that is a short or long name of exactly one node to that node, ignoring case."""
-    by_label = grouped(set(nodes), first_label)
-    same = {host: by_label.get(first_label(host), []) for host in hosts}
+    by_label = grouped(set(nodes), short_host_name)
+    same = {host: by_label.get(short_host_name(host), []) for host in hosts}
     return {host: names[0] for host, names in same.items() if len(names) == 1 and host not in names}
 
 
-def first_label(name: str) -> str:
+def short_host_name(name: str) -> str:
     """Return the short host name in lower case: syslog shortens names, and may change their case."""
     return name if _ADDRESS.fullmatch(name) else name.partition(".")[0].lower()
 
 
-def name_nodes_alike(readings: Readings) -> None:
+def normalise_node_names(readings: Readings) -> None:
     """Replace the node names from logs and folders with the spelling that statuses and configurations use."""
     nodes = {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
     nodes |= {name for file in readings.facts if isinstance(file.facts, Configuration) for name in file.facts.nodes}
@@ -47,7 +47,7 @@ def name_nodes_alike(readings: Readings) -> None:
         file.node = canonical(file.node)
 
 
-def name_clone_members(incident: Incident) -> None:
+def expand_clones_in_statuses(incident: Incident) -> None:
     """Replace the clones in statuses with their primitives: crm_mon of Pacemaker 1.0 names only the clone."""
     for snapshot in incident.snapshots:
         if snapshot.format == "crm_mon-text":

@@ -14,8 +14,8 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.times import SECOND
 
-LONGEST = 4096  # rules see no more characters, as some regexes take quadratic time
-OF_MACHINE = ("kernel", "systemd")
+MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
+SYSTEM_PROGRAMS = ("kernel", "systemd")
 END_OF_TIME = 1 << 62
 # If several files have the same message, prefer the more detailed log.
 _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
@@ -30,7 +30,7 @@ def events_of(incident: Incident, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
     indexes = sorted(chain.from_iterable(_indexes_by_kind(incident).get(kind, ()) for kind in set(kinds)))
     events = map(incident.event_rows.__getitem__, indexes)
-    return [event if len(event.text) <= LONGEST else _truncated(event) for event in events]
+    return [event if len(event.text) <= MAX_TEXT_LENGTH else _truncated(event) for event in events]
 
 
 @per_incident
@@ -41,8 +41,8 @@ def _indexes_by_kind(incident: Incident) -> dict[str, list[int]]:
 
 def _truncated(event: Event) -> Event:
     """Return an event with its texts cut to LONGEST characters."""
-    reason, value = event.reason and event.reason[:LONGEST], event.value and event.value[:LONGEST]
-    return event._replace(text=event.text[:LONGEST], reason=reason, value=value)
+    reason, value = event.reason and event.reason[:MAX_TEXT_LENGTH], event.value and event.value[:MAX_TEXT_LENGTH]
+    return event._replace(text=event.text[:MAX_TEXT_LENGTH], reason=reason, value=value)
 
 
 @per_incident
@@ -54,7 +54,7 @@ def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_K
 @per_incident
 def cluster_events(incident: Incident) -> list[Event]:
     """Return the events without those of systemd and the kernel, which every machine logs."""
-    return [event for event in incident.event_rows if event.program not in OF_MACHINE]
+    return [event for event in incident.event_rows if event.program not in SYSTEM_PROGRAMS]
 
 
 def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 from ha_report.incident.cluster_config.cib_tree import CibReader
 from ha_report.incident.dataframes import to_frame
 from ha_report.incident.lines.line_map import LineMap, in_original_lines
-from ha_report.incident.lines.quotes import Places, Quotes
+from ha_report.incident.lines.quotes import LineOffsets, Quotes
 from ha_report.incident.model.core import (
     ClusterFacts,
     Event,
@@ -66,7 +66,7 @@ class Readings:
     facts: list[FileFacts] = field(default_factory=list)
     # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
-    places: dict[str, Places] = field(default_factory=dict)  # known offsets of lines in the inputs
+    places: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
     cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does

@@ -6,7 +6,7 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from ha_report.incident.canonical_names import first_label
+from ha_report.incident.canonical_names import short_host_name
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import InputFile
 
@@ -27,7 +27,7 @@ class DetectedCluster(NamedTuple):
 
     def is_called(self, name: str) -> bool:
         """Say whether `name` is that of the cluster or of one of its nodes."""
-        return name == self.name or name in self.hosts or first_label(name) in map(first_label, self.hosts)
+        return name == self.name or name in self.hosts or short_host_name(name) in map(short_host_name, self.hosts)
 
 
 def clusters_in(readings: Readings) -> list[DetectedCluster]:
@@ -48,7 +48,7 @@ def clusters_in(readings: Readings) -> list[DetectedCluster]:
         )
         for hosts in groups
     ]
-    clusters = [cluster for cluster in clusters if len(set(map(first_label, cluster.nodes))) >= _FEWEST]
+    clusters = [cluster for cluster in clusters if len(set(map(short_host_name, cluster.nodes))) >= _FEWEST]
     return sorted(clusters, key=lambda cluster: cluster.nodes) if len(clusters) >= _FEWEST else []
 
 
@@ -56,7 +56,7 @@ def _joined(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
     """Yield the hosts of groups that are connected by common hosts."""
     neighbours: dict[str, set[str]] = defaultdict(set)
     for group in groups:
-        hosts = [name for host in group if host for name in (host, first_label(host))]
+        hosts = [name for host in group if host for name in (host, short_host_name(host))]
         for host in hosts:
             neighbours[host].add(hosts[0])
             neighbours[hosts[0]].add(host)

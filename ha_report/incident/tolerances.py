@@ -5,15 +5,15 @@ from ha_report.times import SECOND
 # Clocks and logs
 
 ROUNDING = SECOND  # many logs have no fractions of a second
-CLOCKS = 2 * SECOND  # between two nodes' lines about the same event, rounding included
+CLOCK_SKEW = 2 * SECOND  # between two nodes' lines about the same event, rounding included
 ONE_MOMENT = 3 * SECOND  # the daemons of all nodes log one event within this time
 ZONE_STEP = 900 * SECOND  # time zones differ by multiples of this
 LOG_LINES_APART = 60 * SECOND  # daemons write their lines out of order by less than this
 PERIODIC_REPORT = 60 * SECOND  # the controller reports a high load, and a logger its dropped lines, twice a minute
 COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
 RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apart from their zones
-ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
-WRONG_CLOCKS = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
+MAX_ZONE_OFFSET = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
+LARGE_CLOCK_SKEW = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
 LAST_LINES = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
 CLOCKS_DIFFER_S = 5.0  # with a larger difference, the events of two nodes are in the wrong order
 CLOCKS_FAR_APART_S = 60.0  # a larger difference is an error
@@ -115,7 +115,7 @@ FAILURES_APART = 3600 * SECOND  # the same failure after a longer pause is a new
 EXPIRES_SOON = 30 * 86400 * SECOND  # what expires within this time is worth a warning
 CONSEQUENCE_FOLLOWS_S = 600  # between the reports of a cause and its consequence
 CONSEQUENCE_PRECEDES_S = 60  # the consequence may have the earlier time
-CLOCKS_S = 2  # between two nodes' lines about the same event
+CLOCK_SKEW_S = 2  # between two nodes' lines about the same event
 ADDRESS_RESTARTED = 60 * SECOND  # from the loss of an address to the failed attempt to add it again
 SERVICE_WORKED = 5 * SECOND  # a service that ends sooner never got to work
 STOP_FOLLOWS_MONITOR = 30 * SECOND  # from a failed monitor to the start of the stop that it causes
@@ -195,6 +195,6 @@ CLOCK_STEPPED_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
 # Wording
 
-ABOUT = 10 * SECOND  # bounds this close are shown as one time, with "about"
+APPROXIMATE_TIME = 10 * SECOND  # bounds this close are shown as one time, with "about"
 BRIEF_OUTAGE = 60 * SECOND  # the story mentions a shorter outage only with the start that ended it
 WIDEST_RANGE = 300 * SECOND  # if the bounds of a duration are further apart, only the minimum is shown

@@ -25,7 +25,7 @@ def program_of(package: str) -> str:
 
 
 @lru_cache(maxsize=1024)  # each release is compared with the limits of each issue
-def numbers(version: str) -> tuple[int, ...]:
+def version_numbers(version: str) -> tuple[int, ...]:
     """Return the upstream part of a version as comparable numbers: "1:4.12.0-2" is (4, 12). Empty: it is unknown."""
     upstream = re.split(r"[-+~]", version.rpartition(":")[2])[0]
     found = [int(number[:_MAX_DIGITS]) for number in re.findall(r"\d+", upstream)[:_MAX_COMPONENTS]]
@@ -64,18 +64,18 @@ def best_release(issues: Sequence[KnownIssue], version: str) -> str | None:
         for release in fixes
         if release and _sort_key(release) > version_key and _sort_key(release)[0] == version_key[0]
     ]
-    useful = [release for release in newer if len(remaining(issues, release)) < len(issues)]
+    useful = [release for release in newer if len(remaining_issues(issues, release)) < len(issues)]
     return min(sorted(useful, key=_sort_key), key=lambda release: _cost(issues, release), default=None)
 
 
-def remaining(issues: Iterable[KnownIssue], release: str) -> list[KnownIssue]:
+def remaining_issues(issues: Iterable[KnownIssue], release: str) -> list[KnownIssue]:
     """Return the issues that a release still has."""
     return [issue for issue in issues if affected_range(issue, release)]
 
 
 def _cost(issues: Sequence[KnownIssue], release: str) -> tuple[int, int]:
     flaws = [issue for issue in issues_of(issues[0].program, release) if issue.cve]
-    return len(flaws), len(remaining(issues, release))
+    return len(flaws), len(remaining_issues(issues, release))
 
 
 def _includes(affected: Affected, version_key: tuple[int, ...]) -> bool:
@@ -85,4 +85,4 @@ def _includes(affected: Affected, version_key: tuple[int, ...]) -> bool:
 
 def _sort_key(release: str) -> tuple[int, ...]:
     """Return a sort key for a release; ">3.1.10" is between 3.1.10 and 3.1.11."""
-    return (*numbers(release[1:]), 0) if release.startswith(">") else numbers(release)
+    return (*version_numbers(release[1:]), 0) if release.startswith(">") else version_numbers(release)

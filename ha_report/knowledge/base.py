@@ -37,7 +37,7 @@ def site() -> Site:
 
 
 @contextmanager
-def using(rows: Site | None) -> Iterator[None]:
+def using_site(rows: Site | None) -> Iterator[None]:
     """Activate a site's rows inside the block, also in forked processes; None: use only the built-in rows."""
     token = _SITE.set(rows or _NO_SITE)
     try:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
-from ha_report.knowledge.toml_files import Table, built_in
+from ha_report.knowledge.toml_files import Table, read_data_file
 
 
 class FaultText(NamedTuple):
@@ -37,7 +37,7 @@ class CheckText(NamedTuple):
 @cache
 def check_texts(subject: str) -> dict[str, CheckText]:
     """Return the texts of the checks of a subject, by their ids."""
-    content = built_in(f"checks/{subject}.toml")
+    content = read_data_file(f"checks/{subject}.toml")
     topic = content.pop("topic")
     return {name: _check_text(topic, row) for name, row in content.items()}
 

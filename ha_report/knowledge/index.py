@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable
 
 from ha_report.knowledge.model import INDEXED
-from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in, built_in_rows
+from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in_rows, read_data_file
 
 
 def symptom_files() -> list[str]:
@@ -24,8 +24,8 @@ def event_files() -> list[str]:
 
 def events_in(name: str) -> list[Table]:
     """Return the rows of an event file, with the {PART} placeholders of their regexes expanded."""
-    content = built_in(name)
-    parts = built_in("event_parts.toml") | content.get("parts", {})
+    content = read_data_file(name)
+    parts = read_data_file("event_parts.toml") | content.get("parts", {})
     return [{**row, "regex": _with_parts(row["regex"], parts)} for row in content["event"]]
 
 
@@ -38,7 +38,7 @@ def index_text() -> str:
     commands = {
         f"{path.stem}.{name}": row
         for path in sorted(DATA.glob("commands/*.toml"))
-        for name, row in built_in(f"commands/{path.name}").items()
+        for name, row in read_data_file(f"commands/{path.name}").items()
     }
     parts = {
         "events": (row for name in event_files() for row in events_in(name)),
@@ -49,10 +49,10 @@ def index_text() -> str:
         ),
         "commands": ([name, row["command"], row["effect"]] for name, row in commands.items()),
         "needs_service": (name for name, row in commands.items() if row.get("needs_service")),
-        "links": built_in("links.toml")["link"],
-        "decisive": built_in("decisive.toml")["words"],
-        "harmless": built_in("harmless.toml")["regexes"],
-        "known_issues": built_in("known_issues.toml")["issue"],
+        "links": read_data_file("links.toml")["link"],
+        "decisive": read_data_file("decisive.toml")["words"],
+        "harmless": read_data_file("harmless.toml")["regexes"],
+        "known_issues": read_data_file("known_issues.toml")["issue"],
     }
     return "{\n" + ",\n".join(f'"{name}": [\n{_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"
 

@@ -173,7 +173,7 @@ class Symptom:
         return self.table or built_in_rows(self.file)[self.id]
 
     @property
-    def is_of_site(self) -> bool:
+    def is_site_specific(self) -> bool:
         """Whether it was read from a file of the user."""
         return self.table is not None
 
@@ -209,7 +209,7 @@ class Symptom:
         return str(self._toml.get("test", ""))
 
     @property
-    def is_of_configuration(self) -> bool:
+    def is_configuration_error(self) -> bool:
         """Whether the cause is in the cluster configuration, judged by the first command of the remedy."""
         first = next((step for step in self.remedy if not isinstance(step, str)), None)
         return isinstance(first, Advice) and first.function in _CONFIGURING_ADVICE and "PATH" not in first.arguments

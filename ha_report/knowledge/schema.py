@@ -31,7 +31,7 @@ def _schema() -> Table:
     return schema
 
 
-def departures(content: Table) -> Iterator[tuple[Place, str]]:
+def schema_violations(content: Table) -> Iterator[tuple[Place, str]]:
     """Yield the path of each value that the schema does not allow, with an error message."""
     return _violations(content, _schema(), ())
 

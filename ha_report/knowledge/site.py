@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager
 from functools import lru_cache
 from pathlib import Path
 
-from ha_report.knowledge.base import Site, using
+from ha_report.knowledge.base import Site, using_site
 from ha_report.knowledge.model import Symptom
 
 SYSTEM_FOLDER = Path("/etc/ha-report/knowledge")
@@ -61,7 +61,7 @@ def symptom_paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path
 
 def using_files(files: SiteFiles) -> AbstractContextManager[None]:
     """Return a context manager that activates the symptoms in `files`."""
-    return using(_site_of(files) if files else None)
+    return using_site(_site_of(files) if files else None)
 
 
 @lru_cache(maxsize=1)  # a worker gets the same files with each bundle

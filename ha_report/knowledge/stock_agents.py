@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from ha_report.knowledge.toml_files import DATA, Table, built_in
+from ha_report.knowledge.toml_files import DATA, Table, read_data_file
 
 _HEARTBEAT = "ocf:heartbeat:"
 
@@ -51,4 +51,4 @@ def _parameters() -> dict[str, list[str]]:
 
 @cache
 def _programs() -> Table:
-    return built_in("agent_programs.toml")
+    return read_data_file("agent_programs.toml")

@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 from ha_report.files.safe_regex import always_has, from_run_start, needed, when_used
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
-from ha_report.knowledge.schema import Place, departures, suggestion
-from ha_report.knowledge.toml_files import DATA, Table, parsed, rows_in, shared_candidates
+from ha_report.knowledge.schema import Place, schema_violations, suggestion
+from ha_report.knowledge.toml_files import DATA, Table, parse_toml, rows_in, shared_candidates
 
 # The functions of `ha_report.diagnosis.advice` that a site's rows may name, with their arguments.
 ADVICE = {
@@ -80,7 +80,7 @@ class SymptomFile:
 
     @cached_property
     def _content(self) -> dict[str, Any]:
-        return parsed("\n".join(self._lines))
+        return parse_toml("\n".join(self._lines))
 
     @cached_property
     def symptoms(self) -> tuple[Symptom, ...]:
@@ -91,7 +91,7 @@ class SymptomFile:
     def mistakes(self) -> list[Remark]:
         """Return the mistakes that make the file unusable."""
         try:
-            found = [*departures(self._content)] or [*self._row_mistakes()]
+            found = [*schema_violations(self._content)] or [*self._row_mistakes()]
         except UnicodeDecodeError as problem:
             return [Remark(self.name, self.data.count(b"\n", 0, problem.start) + 1, "this is not UTF-8")]
         except (ValueError, RecursionError) as problem:

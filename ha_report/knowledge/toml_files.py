@@ -16,7 +16,7 @@ _FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its
 _POSITION = when_used(r" \(at line (\d+), column (\d+)\)$")
 
 
-def parsed(text: str) -> dict[str, Any]:
+def parse_toml(text: str) -> dict[str, Any]:
     """Parse a TOML text.  Raises ValueError if it is invalid."""
     # Imported here, as a report on a healthy cluster reads no TOML.
     if sys.version_info >= (3, 11):
@@ -45,24 +45,24 @@ def rows_in(content: Table) -> list[Table]:
     return [row if row.keys() & {*_FOR_ALL_ROWS, "event"} else {**shared, **row} for row in rows]
 
 
-def built_in(name: str) -> dict[str, Any]:
+def read_data_file(name: str) -> dict[str, Any]:
     """Return the content of a file of `data/`."""
-    return parsed((DATA / name).read_text("utf-8"))
+    return parse_toml((DATA / name).read_text("utf-8"))
 
 
 @cache
 def built_in_rows(name: str) -> dict[str, Table]:
     """Return the symptoms of a file of `data/`, by id."""
-    return {row["id"]: row for row in rows_in(built_in(name))}
+    return {row["id"]: row for row in rows_in(read_data_file(name))}
 
 
 @cache
 def shared_candidates() -> dict[str, list[Table]]:
     """Return the lists of candidates that several rows have, by name."""
-    return built_in("candidates.toml")
+    return read_data_file("candidates.toml")
 
 
 @cache
 def rule_texts() -> dict[str, Table]:
     """Return what each rule looks at, and an example, by the rule's id."""
-    return built_in("rules.toml")
+    return read_data_file("rules.toml")

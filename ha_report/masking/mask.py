@@ -15,7 +15,7 @@ from collectors.redaction.mask_file import Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known, without_quoted
 from collectors.redaction.patterns.resource_arguments import private_in
 from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import OF_CONFIGURATION, SETTING
+from ha_report.incident.changes.model import CONFIGURATION_KINDS, SETTING
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes
 from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
@@ -131,7 +131,7 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
     for change in changes_of(incident):
         name = (change.name or "").rpartition(" ")[2] if change.kind == SETTING else "statement"
         tables += [
-            {name: value} for value in (change.before, change.after) if value and change.kind in OF_CONFIGURATION
+            {name: value} for value in (change.before, change.after) if value and change.kind in CONFIGURATION_KINDS
         ]
     return (setting for table in tables for setting in table.items())
 

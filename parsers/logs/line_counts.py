@@ -1,7 +1,7 @@
 """Counts the lines of a plain log before given instants, for the report's strip of bars.
 
 A small log is read again.  In a big one, bisection finds the places, and the lines before them follow from those that
-the scan counted (ha_report.incident.lines.quotes.Places).
+the scan counted (ha_report.incident.lines.quotes.LineOffsets).
 """
 
 from collections.abc import Callable, Iterator, Sequence

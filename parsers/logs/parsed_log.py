@@ -7,7 +7,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from ha_report.incident.lines.quotes import Places
+from ha_report.incident.lines.quotes import LineOffsets
 from ha_report.incident.model.core import Event, InputFile, OperationRecord, Source
 from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineHeader
@@ -45,7 +45,7 @@ class ParsedLog:
     last: LineTime | None = None
     samples: list[LineTime] = field(default_factory=list)  # times of lines spread over the file
     usual_gaps: Counter[int] = field(default_factory=Counter)  # microseconds between lines, where few were sampled
-    places: Places = field(default_factory=Places)  # where lines begin
+    places: LineOffsets = field(default_factory=LineOffsets)  # where lines begin
     section: LogSection | None = None  # the part of the file that was read; None for all of it
     left_out: Counter[str] = field(default_factory=Counter)  # kinds of the events that exceeded the limit
 
@@ -102,7 +102,7 @@ class ParsedLog:
         if header.program in DAEMONS:
             self.programs.add(header.program)
 
-    def all_places(self) -> Places:
+    def all_places(self) -> LineOffsets:
         """Return where lines begin, including those of the events."""
         self.places.total = self.input.lines
         if self.places.passed:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.files.rotation import unrotated
 from ha_report.incident.model.core import Event, Source
-from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGEST_LOG_WITHOUT_YEARS, ZONES
+from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGEST_LOG_WITHOUT_YEARS, MAX_ZONE_OFFSET
 from ha_report.times import SECOND, instant, microseconds
 from parsers.logs.clock import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
@@ -107,7 +107,7 @@ def first_time(text: str) -> LineTime | None:
 
 def _may_overlap(first: LineTime, last: LineTime, window: ReadWindow, latest_us: int) -> bool:
     """Return whether lines from `first` to `last` may lie in the window; without a year, in any year."""
-    slack = AROUND_WINDOW if first.absolute else AROUND_WINDOW + ZONES
+    slack = AROUND_WINDOW if first.absolute else AROUND_WINDOW + MAX_ZONE_OFFSET
     begin, end = first.time_us - slack, last.time_us + slack
     if first.dated:
         return (window.end_us is None or begin <= window.end_us) and (window.begin_us is None or window.begin_us <= end)

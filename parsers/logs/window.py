@@ -11,7 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, ZONES
+from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
 from ha_report.times import SECOND, instant
 from parsers.logs.clock import LineTime, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
@@ -104,7 +104,7 @@ def _in_order(times: list[int]) -> bool:
 def _widened(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:
     """Return the window with some slack, in the time that the lines of the log show; `moment` is of one of them."""
     zone_known = moment.absolute or window.zone is not None
-    slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + ZONES
+    slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + MAX_ZONE_OFFSET
     begin_us, end_us = window.begin_us, window.end_us
     if not moment.absolute and window.zone is not None:
         begin_us, end_us = _wall_clock_us(begin_us, window.zone), _wall_clock_us(end_us, window.zone)

@@ -13,7 +13,7 @@ Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.lines.shell_prompt import LONGEST, command_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, OpenFile
 from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
@@ -63,7 +63,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     host, is_of_fuser = None, False
     for number, line in enumerate(lines, start=1):
         text, source = plain(line).strip(), Source(file, number)
-        if len(line) > LONGEST or not text:
+        if len(line) > MAX_PROMPT_LENGTH or not text:
             continue
         if prompt := command_in(text):
             host, is_of_fuser = prompt.host, False

@@ -13,7 +13,7 @@ import re
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.lines.shell_prompt import LONGEST, command_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, RunningProcess
 from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
@@ -36,7 +36,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     found: list[RunningProcess] = []
     host, program, head = None, "", list[str]()  # of the prompt, the program that it calls, and the columns of ps
     for number, line in enumerate(lines, start=1):
-        text, rows = plain(line)[:LONGEST], list[_Row]()
+        text, rows = plain(line)[:MAX_PROMPT_LENGTH], list[_Row]()
         if prompt := command_in(text.strip()):
             called = _CALLED.match(prompt.command)
             host, program, head = prompt.host, called["program"] if called else "", []

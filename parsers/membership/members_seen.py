@@ -10,7 +10,7 @@ Sources: tools/corosync-quorumtool.c and exec/main.c (runtime.members) of corosy
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.lines.shell_prompt import LONGEST, prompt_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, prompt_in
 from ha_report.incident.model.configuration import Member, MembersSeen
 from ha_report.incident.model.node_system import SystemSetting
 from ha_report.placement.cib.values import boolean
@@ -89,4 +89,4 @@ def read_members(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
 
 
 def _without_long(lines: Sequence[StrippedLine]) -> Iterator[StrippedLine]:
-    return (line for line in lines if len(line.text) <= LONGEST)
+    return (line for line in lines if len(line.text) <= MAX_PROMPT_LENGTH)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.incident.grouping import grouped
 from ha_report.incident.results.audit import Audit, Holds, Problem, Scenario
 from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 from reports.audit import sentences as words
 from reports.findings.remedy_steps import RemedyStep, remedy_steps
@@ -45,7 +45,7 @@ def _summary(audit: Audit) -> Iterator[str]:
         row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, CheckLevel.ADVICE)
     ]
     if audit.differences:
-        yield words.differences(some(audit.differences))
+        yield words.differences(abbreviated_list(audit.differences))
     yield from map(_node_loss_text, losses[:1])
     for rule, (first, *others) in grouped(audit.of_level(CheckLevel.ADVICE), lambda problem: problem.rule).items():
         resources = {name for problem in (first, *others) for name in problem.resources}

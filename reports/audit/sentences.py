@@ -16,7 +16,7 @@ from ha_report.incident.results.audit import (
     worst,
 )
 from ha_report.incident.results.check_result import CheckLevel, CheckResult
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 
 LEVELS = {
@@ -69,9 +69,9 @@ def not_checked(audit: Audit) -> str:
     """Return a sentence on what could not be checked; "" if everything was."""
     parts = []
     if audit.untested:
-        parts.append(Phrase("the needs of {resources} on the spare nodes", resources=some(audit.untested)))
+        parts.append(Phrase("the needs of {resources} on the spare nodes", resources=abbreviated_list(audit.untested)))
     if audit.cut_files:
-        parts.append(Phrase("what depends on the incomplete {files}", files=some(audit.cut_files)))
+        parts.append(Phrase("what depends on the incomplete {files}", files=abbreviated_list(audit.cut_files)))
     return Phrase("Not checked: {things}.", things=listed(parts)) if parts else ""
 
 
@@ -172,20 +172,20 @@ def condition(scenario: Scenario) -> str:
         )
     return Phrase(
         "If one of {resources} fails and cannot restart on {node}",
-        resources=some(scenario.resources),
+        resources=abbreviated_list(scenario.resources),
         node=scenario.node,
     )
 
 
 def ending(fate: Fate) -> str:
     """Return the outcome for a service, without its name: "stays down"."""
-    nodes = some(fate.nodes)
+    nodes = abbreviated_list(fate.nodes)
     if fate.ending is ServiceOutcome.MOVES:
         return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
     if fate.ending is ServiceOutcome.PROMOTED:
         return Phrase("is to be promoted on {nodes}", nodes=nodes)
     if fate.ending is ServiceOutcome.PARTLY_DOWN:
-        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=some(fate.stopped))
+        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=abbreviated_list(fate.stopped))
     if fate.ending is ServiceOutcome.CONTINUES:
         return Phrase("continues on {nodes}", nodes=_names_or_count(fate.nodes))
     return _ENDINGS[fate.ending]
@@ -254,7 +254,7 @@ def passed(audit: Audit) -> str:
 def place(service: AuditedService) -> str:
     """Return where a service runs before any failure."""
     if service.promoted:
-        return Phrase("promoted on {nodes}", nodes=some(service.promoted))
+        return Phrase("promoted on {nodes}", nodes=abbreviated_list(service.promoted))
     return Phrase("now on {nodes}", nodes=_names_or_count(service.nodes))
 
 

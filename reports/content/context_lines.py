@@ -93,7 +93,7 @@ class ContextReader:
         """Prefetch line ranges of compressed logs in one pass per file, since seeking back decompresses it again."""
         for file, stretches in groupby(sorted(set(wanted)), key=lambda stretch: stretch.file):
             numbers = ((first, last) for _, first, last in stretches)
-            missing = self._quotes.only_from_the_beginning(file, numbers)
+            missing = self._quotes.ranges_needing_full_read(file, numbers)
             if missing and self._can_afford(Stretch(file, 1, max(last for _, last in missing))):
                 self._quotes.read_ahead(file, missing)
 
@@ -105,7 +105,7 @@ class ContextReader:
     def _read(self, stretch: Stretch) -> list[Evidence]:
         """Return the lines of a stretch; none where the budget is spent."""
         file, first, last = stretch
-        if not (self._quotes.is_at_hand(file, first, last) or self._can_afford(stretch)):
+        if not (self._quotes.is_cached(file, first, last) or self._can_afford(stretch)):
             return []
         return self._quotes.stretch(file, first, last)
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.incident.changes.model import Change
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.history.downtime import Gap
+from ha_report.incident.history.downtime import Downtime
 from ha_report.incident.model.core import (
     Evidence,
     FailCount,
@@ -198,7 +198,7 @@ class Report(Summary):
     quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
-    downtime: tuple[Gap, ...] = ()
+    downtime: tuple[Downtime, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes

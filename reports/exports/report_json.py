@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
     from ha_report.incident.changes.model import Change
     from ha_report.incident.facts.model import Fact
-    from ha_report.incident.history.downtime import Gap
+    from ha_report.incident.history.downtime import Downtime
     from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.history.time_bounds import Bounds
     from ha_report.incident.model.core import FailedOperation, InputFile, ResourceState, Source
@@ -212,7 +212,7 @@ def source_entry(source: Source | None) -> dict[str, Any] | None:
     return {"file": source.file, "line": source.line} if source else None
 
 
-def gap_entry(gap: Gap) -> dict[str, Any]:
+def gap_entry(gap: Downtime) -> dict[str, Any]:
     """Return when a resource ran nowhere."""
     seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
     return {"resource": gap.resource, "from": iso(gap.begin), "to": iso(gap.end), "seconds": seconds}

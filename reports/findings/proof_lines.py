@@ -8,7 +8,7 @@ from ha_report.incident.event_lookups import events_at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.results.finding import Aspect, Finding, Topic
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 from reports.summary.summary_data import FIRST_LINES, Proof, Verdict
@@ -107,7 +107,7 @@ def _quotations(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evi
 def _matches(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that have the message of a symptom, with the words that it matches."""
     for line in evidence if symptom else ():
-        text = clean(line.text)
+        text = join_escaped_lines(line.text)
         starts = [0, *(found.end() for found in _AFTER_HEADER.finditer(text))][:_MOST_HEADERS]
         matches = (symptom.search(text[start:]) for start in reversed(starts) if symptom)
         if found := next(filter(None, matches), None):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.facts.all_facts import during, facts_of
 from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
@@ -46,7 +46,7 @@ def _downtime_key(subject: Subject, service_outages: Sequence[Fact]) -> str:
 def running_services(subject: Subject) -> list[Fact]:
     """Return the RAN facts of the services that are still running when the files end."""
     runs = facts_of(subject.incident, FactKind.RAN)
-    return [run for run in runs if run.lasts and serves(subject.incident, run.resource or "")]
+    return [run for run in runs if run.lasts and is_user_service(subject.incident, run.resource or "")]
 
 
 def is_uninterrupted(subject: Subject) -> bool:
@@ -55,7 +55,9 @@ def is_uninterrupted(subject: Subject) -> bool:
     is_seen = state.has_status and running_services(subject) and not state.resources_unknown and has_logs(incident)
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
     troubles = during(incident, (subject.onset_us or 0, subject.end_us), *kinds)
-    is_disturbed = any(serves(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
-    is_faulty = finding and finding.severity == "error" and finding.resource and serves(incident, finding.resource)
+    is_disturbed = any(is_user_service(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
+    is_faulty = (
+        finding and finding.severity == "error" and finding.resource and is_user_service(incident, finding.resource)
+    )
     lacks_quorum = subject.report.cluster.quorum is False
     return bool(is_seen) and not (state.outages or state.hidden or is_disturbed or is_faulty or lacks_quorum)

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from ha_report.incident.cluster_config.lookups import primitives_in, serves
+from ha_report.incident.cluster_config.lookups import is_user_service, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.all_facts import during, fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.effects import OUTAGES, with_effects
@@ -57,7 +57,9 @@ class Subject:
         ]
         facts = with_effects(self.incident, [*known, *causes])
         relevant = [
-            fact for fact in facts if fact.kind is FactKind.FAILED or serves(self.incident, fact.resource or "")
+            fact
+            for fact in facts
+            if fact.kind is FactKind.FAILED or is_user_service(self.incident, fact.resource or "")
         ]
         return _without_earlier_moves([fact for fact in relevant if not self._is_intended(fact)])
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.incident.changes.model import CHANGED, COMMAND, OF_CONFIGURATION, OF_NODE
+from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.facts.at_the_end import lasting
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
@@ -73,7 +73,7 @@ def _triggers(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
     found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
     is_shutdown = any(absence.how == "request" and absence.lasts for absence in subject.of_kind(FactKind.ABSENT))
     if not is_shutdown and any(outage.how == "request" for outage in subject.of_kind(FactKind.DOWN)[:1]):
-        requests = (step for step in changes if step.facts[0].how in (*OF_CONFIGURATION, "request"))
+        requests = (step for step in changes if step.facts[0].how in (*CONFIGURATION_KINDS, "request"))
         found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
     if any(outage.lasts for outage in subject.of_kind(FactKind.DOWN)):
         standby_times = {fact.time_us for fact in lasting(subject.incident, FactKind.STANDBY)}
@@ -95,7 +95,7 @@ def _repairs(subject: Subject) -> set[str]:
     return {
         fact.id
         for change, fact in change_facts(subject.incident).items()
-        if change.kind in OF_NODE
+        if change.kind in NODE_KINDS
         and change.effect != CHANGED
         and subject.covers(change.time_us)
         and change.time_us <= end_us
@@ -103,7 +103,7 @@ def _repairs(subject: Subject) -> set[str]:
 
 
 def _concerns(subject: Subject, fact: Fact) -> bool:
-    if fact.kind is FactKind.CHANGED and fact.how in OF_NODE:
+    if fact.kind is FactKind.CHANGED and fact.how in NODE_KINDS:
         return False
     if fact.resource:
         return not subject.resources.isdisjoint(primitives_in(subject.incident, fact.resource))

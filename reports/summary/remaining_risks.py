@@ -2,7 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import group_of, multi_node_resources, serves, stack_facts, states_of
+from ha_report.incident.cluster_config.lookups import (
+    group_of,
+    is_user_service,
+    multi_node_resources,
+    stack_facts,
+    states_of,
+)
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import whereabouts
@@ -47,7 +53,9 @@ def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in incident.resources)
     running = (name for name in names if name not in left_out and whereabouts(incident, name).running)
-    services = (group.id if (group := group_of(incident, name)) else name for name in running if serves(incident, name))
+    services = (
+        group.id if (group := group_of(incident, name)) else name for name in running if is_user_service(incident, name)
+    )
     if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
         yield AnswerPart("good", Phrase("Still running"), list_text(unaffected))
 

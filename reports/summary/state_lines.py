@@ -12,7 +12,7 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
-from ha_report.incident.tolerances import ABOUT, ONE_GATHERING
+from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_GATHERING
 from ha_report.incident.wording.of_resources import how_often
 from ha_report.incident.wording.times import clock_of, duration_text, for_how_long, since, since_all
 from ha_report.times import SECOND, TimeWord
@@ -124,7 +124,7 @@ def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, S
     names, clock = list_text(list(facts)), clock_of(incident)
     if not begins:
         text = names
-    elif len(begins) == len(facts) and times[-1] - times[0] <= ABOUT:
+    elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
         text = Phrase("{names}, {since}", names=names, since=since_all([*begins.values()], clock))
     elif len(facts) <= MAX_NAMES_WITH_TIMES:
         names_with_times = (

@@ -15,7 +15,7 @@ from ha_report.incident.facts.effects import is_recovery
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.run_intervals import Stay, placement
+from ha_report.incident.history.run_intervals import RunInterval, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
@@ -173,7 +173,7 @@ def change_marks(incident: Incident) -> list[Mark]:
 
 def _message(incident: Incident, source: Source) -> tuple[Evidence, ...]:
     """Return a line without its time and host, unless a long compressed log would have to be unpacked for it."""
-    is_far = source.line > NEAR_LINES and incident.quotes.only_from_the_beginning(
+    is_far = source.line > NEAR_LINES and incident.quotes.ranges_needing_full_read(
         source.file, [(source.line, source.line)]
     )
     text = "" if is_far else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
@@ -208,7 +208,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     marks: dict[str, list[Mark]] = defaultdict(list)
     last: dict[str, tuple[object, int]] = {}
     first = _first_times(incident, failures)
-    stays: dict[str, list[Stay]] = defaultdict(list)
+    stays: dict[str, list[RunInterval]] = defaultdict(list)
     for stay in placement(incident):
         stays[stay.resource].append(stay)
     running = {name: TimeIndex(intervals, _running) for name, intervals in stays.items()}
@@ -230,7 +230,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     return marks
 
 
-def _running(stay: Stay) -> tuple[int, int]:
+def _running(stay: RunInterval) -> tuple[int, int]:
     return stay.begin_us, END_OF_TIME if stay.end_us is None else stay.end_us - 1
 
 

@@ -15,14 +15,14 @@ from typing import Any, NamedTuple
 from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import Stay, doubles, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import RunInterval, doubles, doubtful_periods, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
 from reports.timeline.node_lanes import Lines
 
-RunsByResource = Mapping[str, Sequence[Stay]]  # by resource
+RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
 
 NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first
 
@@ -45,7 +45,7 @@ class Container(NamedTuple):
 
 def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
-    runs: dict[str, list[Stay]] = defaultdict(list)
+    runs: dict[str, list[RunInterval]] = defaultdict(list)
     for run in placement(incident):
         if run.begin_us <= data.end_us:
             runs[run.resource].append(run)
@@ -90,7 +90,7 @@ def _lane(
     return Lane(container.name, "clone", tuple(_clone_bars(all_runs, data.end_us)), tuple(marks), tuple(members), agent)
 
 
-def _single_lane(incident: Incident, name: str, runs: Sequence[Stay], data: LaneData) -> Lane:
+def _single_lane(incident: Incident, name: str, runs: Sequence[RunInterval], data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
     others = data.outage_bars.get(name, ())
     uncertain_bars = [bar for bar in others if bar.state == "possibly"]
@@ -100,7 +100,7 @@ def _single_lane(incident: Incident, name: str, runs: Sequence[Stay], data: Lane
     return Lane(name, "resource", tuple(ordered), tuple(data.marks.get(name, ())), (), agent_of(incident, name))
 
 
-def _bar(run: Stay, data: LaneData) -> Bar:
+def _bar(run: RunInterval, data: LaneData) -> Bar:
     end = data.end_us if run.end_us is None else min(run.end_us, data.end_us)
     evidence = data.lines.get(run.source)
     return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
@@ -130,7 +130,7 @@ def _side_by_side(bars: list[Bar]) -> Iterator[Bar]:
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
 
-def _instances(name: str, runs: Sequence[Stay], data: LaneData, *, alone: bool) -> Iterator[Lane]:
+def _instances(name: str, runs: Sequence[RunInterval], data: LaneData, *, alone: bool) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
         yield Lane(name, "clone", tuple(_clone_bars(runs, data.end_us)), tuple(data.marks.get(name, ())))
@@ -142,14 +142,14 @@ def _instances(name: str, runs: Sequence[Stay], data: LaneData, *, alone: bool) 
         yield Lane(node, "instance", bars, marks, instance_of=name)
 
 
-def _unchanged_periods(runs: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
+def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tuple[int, int, list[RunInterval]]]:
     """Yield each period between two starts or stops, with the run intervals that cover it."""
     changes: list[tuple[int, int, int]] = []
     for number, run in enumerate(runs):
         end = end_us if run.end_us is None else min(run.end_us, end_us)
         if end > run.begin_us:
             changes += [(run.begin_us, 1, number), (end, 0, number)]
-    current: dict[int, Stay] = {}
+    current: dict[int, RunInterval] = {}
     previous = 0
     for time_us, begins, number in sorted(changes):
         if current and time_us > previous:
@@ -161,7 +161,7 @@ def _unchanged_periods(runs: Sequence[Stay], end_us: int) -> Iterator[tuple[int,
         previous = time_us
 
 
-def _group_bars(runs: Sequence[Stay], end_us: int, members: int) -> list[Bar]:
+def _group_bars(runs: Sequence[RunInterval], end_us: int, members: int) -> list[Bar]:
     """Return where a group ran: "part" while a member is missing, "apart" when it is on several nodes."""
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
@@ -216,7 +216,7 @@ def _each_decision_once(marks: Sequence[Mark]) -> Iterator[Mark]:
             times.add(mark.time)
 
 
-def _clone_bars(runs: Sequence[Stay], end_us: int) -> list[Bar]:
+def _clone_bars(runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
     """Return on how many nodes a clone ran, and on which it was promoted."""
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):

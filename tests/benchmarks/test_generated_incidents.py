@@ -8,7 +8,7 @@ from benchmarks.incidents.faults import FAULTS
 from benchmarks.incidents.plan import CONTROL, SERVICES, plan_of
 from benchmarks.incidents.score import report_on, score_of, without_rows_for
 from benchmarks.incidents.truth import Truth, truth_in
-from ha_report.knowledge.base import symptoms, using
+from ha_report.knowledge.base import symptoms, using_site
 from tests.support.paths import ROOT
 
 CAPTURES = ROOT / "tests/data/incidents"
@@ -117,7 +117,7 @@ def test_what_is_false_or_misleading_is_noticed(difference, complaint):
 
 
 def test_rows_off_takes_away_the_rows_of_one_service_only():
-    with using(without_rows_for("ocf:heartbeat:nginx")):
+    with using_site(without_rows_for("ocf:heartbeat:nginx")):
         agents = {agent for row in symptoms() for agent in row.agents}
     assert "ocf:heartbeat:nginx" not in agents
     assert {"ocf:*", "ocf:heartbeat:apache"} <= agents

@@ -9,7 +9,7 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.translation import Phrase
 from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
@@ -24,7 +24,7 @@ CLOCK = re.compile(r"\b\d\d:\d\d:\d\d")
 @pytest.fixture(scope="module")
 def tokyo(tmp_path_factory):
     """The page of a cluster in Tokyo, whose headline has a time."""
-    time = clock(BEGIN_US + 35_000_000)
+    time = format_time(BEGIN_US + 35_000_000)
     finding = NO_ROUTE._replace(
         title=Phrase("r_ip failed at {time}", time=time), cause=Phrase("It was stopped at {time}.", time=time)
     )

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS, UNSPECIFIC
 from ha_report.fleet.report_page import known_bugs
-from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, numbers
+from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, version_numbers
 from ha_report.knowledge.base import known_issues
 from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy
 
@@ -32,7 +32,7 @@ def test_every_row_names_its_releases_in_order_and_links_to_upstream(issue):
     assert re.fullmatch(UPSTREAM, issue.reference)
     assert issue.cve is None or re.fullmatch(r"CVE-\d{4}-\d{4,}", issue.cve)
     assert not issue.what.endswith(".")
-    bounds = [numbers(release.lstrip(">")) for branch in issue.affected for release in branch if release]
+    bounds = [version_numbers(release.lstrip(">")) for branch in issue.affected for release in branch if release]
     assert all(bounds)
     assert bounds == sorted(set(bounds))
 
@@ -72,8 +72,8 @@ def test_an_unknown_version_has_no_known_issue(version):
 
 
 def test_a_version_is_read_whatever_a_distribution_adds_to_it():
-    assert numbers("1:4.12.0-2") == numbers("4.12.0") == numbers("4.12")
-    assert numbers("2.1.5+20221208.a3f44794f-150500.6.5.8") == (2, 1, 5)
+    assert version_numbers("1:4.12.0-2") == version_numbers("4.12.0") == version_numbers("4.12")
+    assert version_numbers("2.1.5+20221208.a3f44794f-150500.6.5.8") == (2, 1, 5)
     packages = ("1.1.18-11.el7_5.3", "3.1.7-1+deb12u2", "2.1.5+20221208.a3f44794f", "4.12.0-2")
     assert all(map(is_package_version, packages))
     assert not any(map(is_package_version, ("3.1.7", "3.0.3-rc1", "2.1.0~rc2")))

@@ -6,9 +6,9 @@ import jsonschema
 import pytest
 
 from ha_report.knowledge.index import symptom_files
-from ha_report.knowledge.schema import departures
+from ha_report.knowledge.schema import schema_violations
 from ha_report.knowledge.symptom_file import SymptomFile
-from ha_report.knowledge.toml_files import DATA, parsed
+from ha_report.knowledge.toml_files import DATA, parse_toml
 from ha_report.knowledge_check import check
 from tests.knowledge.manual import AGENT, DAEMON, ran, written
 
@@ -110,8 +110,8 @@ def test_the_package_jsonschema_judges_files_the_same():
     jsonschema.Draft7Validator.check_schema(schema)
     is_valid = jsonschema.Draft7Validator(schema).is_valid
     for cases, expected in ((AGAINST_SCHEMA, False), (OTHERS[1:], True)):
-        for content in (parsed(BOTH.replace(old, new)) for old, new, _ in cases):
-            assert (is_valid(content), not any(departures(content))) == (expected, expected)
+        for content in (parse_toml(BOTH.replace(old, new)) for old, new, _ in cases):
+            assert (is_valid(content), not any(schema_violations(content))) == (expected, expected)
 
 
 WITH_SPEED = pytest.param(True, marks=[pytest.mark.long, pytest.mark.sample(complete=0.4)])

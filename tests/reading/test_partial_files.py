@@ -9,7 +9,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.knowledge.site import site_files
-from ha_report.knowledge.toml_files import parsed
+from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
 from tests.support.incidents import incident_of
 
@@ -183,7 +183,7 @@ def test_a_file_of_knowledge_with_another_ending_is_used_or_named(tmp_path):
 
 def test_an_invisible_character_in_toml_is_named():
     with pytest.raises(ValueError, match=r"U\+00A0 NO-BREAK SPACE \(at line 2, column 4\)"):
-        parsed('a = 1\r\nb =\u00a0"x"\r\n')
+        parse_toml('a = 1\r\nb =\u00a0"x"\r\n')
 
 
 @pytest.mark.parametrize(

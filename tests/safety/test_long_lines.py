@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import LONGEST
 from tests.support.growth import grows_evenly, holds_up
@@ -98,8 +98,8 @@ def test_what_an_agent_printed_is_cleaned_in_time_that_grows_with_it_and_no_fast
     def printed(size):
         return "a" + " " * size + "b#012" + " " * size + r"c\n \n"
 
-    assert clean(printed(SIZE)) == "a" + " " * SIZE + "b; c"
-    assert grows_evenly(lambda size: clean(printed(size)), SIZE // 4)
+    assert join_escaped_lines(printed(SIZE)) == "a" + " " * SIZE + "b; c"
+    assert grows_evenly(lambda size: join_escaped_lines(printed(size)), SIZE // 4)
 
 
 @pytest.mark.parametrize("filler", ["a", "a_", "1", "a ", "a/", "a:", " ", "/"])

@@ -16,7 +16,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
@@ -82,7 +82,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
             "Search the log on {node} for {resource}{at}:",
             node=node or Phrase("the node"),
             resource=resource,
-            at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
+            at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
         )
         yield agent_log(incident, resource).on(node)
     kind, _, unit = (agent_of(incident, resource) or "").partition(":")
@@ -95,7 +95,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
             "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
             resource=resource,
             node=node,
-            at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
+            at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
         )
 
 

@@ -30,7 +30,7 @@ from ha_report.diagnosis.checks.cluster import (
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdicts, Violation, Words, check
-from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, is_tied, ties
+from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, constraint_edges, is_tied
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_of,
@@ -219,7 +219,7 @@ def _is_everywhere(incident: Incident, name: str) -> bool:
 
 def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, Constraint]]:
     """Yield what is needed and what needs it, for each constraint that must hold between two resources."""
-    for tie in ties(incident):
+    for tie in constraint_edges(incident):
         if tie.kind == kind and tie.is_mandatory and tie.constraint and not tie.constraint.resources[2:]:
             yield tie.needed, tie.dependent, tie.constraint
 

@@ -32,7 +32,7 @@ from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_conten
 from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, needs_of, ports_of
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.tolerances import EXPIRES_SOON
-from ha_report.incident.wording.phrases import date_and_clock, listed
+from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.placement.cib_at_time import scheduled
 
 _ACCOUNTS = ("user", "pgdba")
@@ -190,7 +190,7 @@ def _certificates(incident: Incident, service: CheckedService) -> Verdicts:
         for path, end_us, source in certificates_of(incident, node, name):
             is_near = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
             yield (
-                Violation("ends", [source], resource=name, node=node, path=path, time=date_and_clock(end_us))
+                Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
                 if is_near
                 else PASSED
             )

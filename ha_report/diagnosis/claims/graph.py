@@ -27,10 +27,10 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.node_paths import from_the_top
+from ha_report.incident.nodes.node_paths import path_ancestors
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.tolerances import CLOCKS_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.incident.tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.knowledge.base import daemon_symptoms, links
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
@@ -200,7 +200,7 @@ def _needed_things(finding: Finding) -> Iterator[str]:
     """Yield the addresses and paths in the messages of a failure without a proved fault, and the folders above the paths."""
     for message in map(Message, _messages(finding) if finding.resource and not finding.claim.faulty else ()):
         yield from map(str, message.addresses)
-        yield from (part for path in message.paths for part in from_the_top(path) if part != "/")
+        yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
 
 
 def _was_broken_then(cause: Finding, effect: Finding) -> bool:
@@ -222,7 +222,7 @@ def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
 def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
     """An event needs a cause that is known to be no later; a state can have one from any time."""
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
-    is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCKS_S
+    is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
         return False
     return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)

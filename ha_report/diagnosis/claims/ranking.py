@@ -15,7 +15,7 @@ from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.later_recovery import is_quotation_overtaken
-from ha_report.incident.history.remaining_effects import is_forgotten, starts_under_way
+from ha_report.incident.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
@@ -85,7 +85,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
     for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
         rule = rules[finding.rule]
         outage = _outage(incident, finding, rule, restarted, held)
-        if finding.resource and own and all(is_forgotten(incident, known[each]) for each in own):
+        if finding.resource and own and all(is_cleaned_up(incident, known[each]) for each in own):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
         is_old = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
         ranks[number] = Rank(
@@ -188,7 +188,7 @@ def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
 def _failed_starts(incident: Incident) -> set[str]:
     """Return the resources that a failed start keeps down, with those that wait for them."""
     names = {
-        each.resource for each in failures(incident) if each.operation == "start" and not is_forgotten(incident, each)
+        each.resource for each in failures(incident) if each.operation == "start" and not is_cleaned_up(incident, each)
     }
     return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
 

@@ -3,10 +3,10 @@
 from collections.abc import Callable, Hashable, Iterable
 
 from ha_report.diagnosis.investigation.hypothesis import Basis
-from ha_report.incident.event_lookups import OF_MACHINE, between, time_or_end
+from ha_report.incident.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.lines.message_form import without_varying_numbers
 from ha_report.incident.model.core import Event
 from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.model import Failure
@@ -35,8 +35,8 @@ def cause_of(finding: Finding) -> tuple[str | None, ...]:
     return (
         finding.symptom,
         finding.claim.faulty,
-        shape_of(next(rule_clauses, "").partition(": ")[2]),
-        shape_of(quotation),
+        without_varying_numbers(next(rule_clauses, "").partition(": ")[2]),
+        without_varying_numbers(quotation),
     )
 
 
@@ -53,10 +53,12 @@ def _messages(incident: Incident, failure: Failure) -> frozenset[str]:
     period = period_of(incident, failure)
     system_events = between(_system_events(incident, failure.node), *period) if period else ()
     agent_messages = map(agent_message, lines_of_agent(incident, failure))
-    return frozenset(map(shape_of, (failure.reason or "", *agent_messages, *(event.text for event in system_events))))
+    return frozenset(
+        map(without_varying_numbers, (failure.reason or "", *agent_messages, *(event.text for event in system_events)))
+    )
 
 
 @per_incident
 def _system_events(incident: Incident, node: str | None) -> list[Event]:
-    events = [event for event in incident.event_rows if event.program in OF_MACHINE and event.writer == node]
+    events = [event for event in incident.event_rows if event.program in SYSTEM_PROGRAMS and event.writer == node]
     return sorted(events, key=time_or_end)

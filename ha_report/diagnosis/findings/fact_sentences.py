@@ -7,7 +7,7 @@ from ha_report.incident.facts.model import Fact
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import waiting_resources
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.wording.phrases import some
+from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.statements import began, ended
 from ha_report.translation import Phrase
 
@@ -46,7 +46,7 @@ def until_fenced(incident: Incident, node: str) -> Part:
     """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(
         "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
-        resources=some(waiting_resources(incident, node)),
+        resources=abbreviated_list(waiting_resources(incident, node)),
         node=node,
     )
     return Part(Aspect.MEANING, sentence)

@@ -14,10 +14,10 @@ from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
+from ha_report.incident.lines.message_form import Weight, is_mentioned, without_varying_numbers
 from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.model.node_system import ConfigFile
@@ -209,11 +209,11 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
 
 def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[tuple[Trouble, ProgramMessage]]:
     """Yield the reasons that differ from the first lead."""
-    shapes = {shape_of(line.words) for line in explanation.leads}
+    shapes = {without_varying_numbers(line.words) for line in explanation.leads}
     for other in alike[:_MOST_NODES]:
         for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
             is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
-            if (is_own_reason or not shapes) and shape_of(lead.words) not in shapes:
+            if (is_own_reason or not shapes) and without_varying_numbers(lead.words) not in shapes:
                 yield other.trouble, lead
 
 
@@ -347,7 +347,8 @@ def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = F
     own = (
         file
         for file in files
-        if is_below(file.path, *paths) or any(is_one_of(part, trouble.speakers) for part in file.path.split("/"))
+        if is_below(file.path, *paths)
+        or any(matches_program_name(part, trouble.speakers) for part in file.path.split("/"))
     )
     return [file for file in own if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
 

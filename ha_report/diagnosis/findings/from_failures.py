@@ -23,7 +23,7 @@ from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.remaining_effects import end_of_failures, is_forgotten, may_still_run
+from ha_report.incident.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.nodes.unit_setup import unit_name
@@ -34,7 +34,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part, Tested
 from ha_report.incident.tolerances import FAILURES_APART
 from ha_report.incident.troubles import from_failures
-from ha_report.incident.wording.phrases import date_and_clock, listed
+from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
@@ -115,7 +115,7 @@ def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> F
     time_us = microseconds(first.time) if first.time else None
     clause = Phrase(
         "its result and messages are the same as at {time}",
-        time=date_and_clock(time_us),
+        time=format_date_time(time_us),
     )
     chosen = (each for each in first.claim.tested if each.is_chosen)
     tested = (Tested(Basis.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
@@ -138,7 +138,7 @@ def _explained(
 ) -> Iterator[Finding]:
     draft = _draft(incident, failures, conclude(failures), following(failures))
     explanations = [
-        explain(incident, from_failures.of_failure(incident, each), hypothesis_of(draft)) for each in failures
+        explain(incident, from_failures.trouble_of_failure(incident, each), hypothesis_of(draft)) for each in failures
     ]
     for alike in _grouped(explanations):
         members = {each.trouble.failure for each in alike}
@@ -251,7 +251,7 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
         return (
             Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
         )
-    restarted = {failure.node for failure in failures if not from_failures.of_failure(incident, failure).lasts}
+    restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
     is_repaired = failures[0].operation == "start" and whereabouts(incident, failures[0].resource).runs
     if is_repaired and restarted and untried and not cleanups(incident, failures):
@@ -292,5 +292,5 @@ def clean_up(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]
 
 def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
     """Return the clean-up commands for `failures`, each once; what was cleaned up or deleted since needs none."""
-    listed_still = (failure for failure in failures if not is_forgotten(incident, failure))
+    listed_still = (failure for failure in failures if not is_cleaned_up(incident, failure))
     return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in listed_still))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import serves, states_of
+from ha_report.incident.cluster_config.lookups import is_user_service, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of, of_resource
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
@@ -48,7 +48,7 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     effects = _latest(
         fact
         for fact in with_effects(incident, causes)
-        if fact.resource is None or fact.resource in subjects or serves(incident, fact.resource)
+        if fact.resource is None or fact.resource in subjects or is_user_service(incident, fact.resource)
     )
     clock = clock_of(incident)
     yield from (recurred(same, clock) for same in _repeated(causes))

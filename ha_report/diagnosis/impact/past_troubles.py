@@ -7,7 +7,7 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Finding, Topic
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.translation import Phrase
 
 _STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
@@ -22,7 +22,7 @@ def as_of_now(finding: Finding) -> Finding:
     steps = _harmless(finding.remedy)
     lead = Phrase("This is over, so nothing has to be restored. The next steps only help to prevent a repeat.")
     return finding._replace(
-        title=finding.title + Phrase("; over by {time}", time=clock(end_us)),
+        title=finding.title + Phrase("; over by {time}", time=format_time(end_us)),
         remedy=(lead, *steps) if steps else (),
         claim=finding.claim._replace(over_us=end_us),
     )

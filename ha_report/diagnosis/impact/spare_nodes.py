@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_node_up, whereabouts
-from ha_report.incident.history.remaining_effects import is_forgotten
+from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.folded_failures import failures_at
@@ -66,7 +66,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     name, running = failure.resource, whereabouts(incident, failure.resource).running
     is_clone = any(parent.kind in CLONES for parent in parents_of(incident, name))
     expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
-    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_forgotten(incident, failure):
+    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(incident, failure):
         return
     spares = (failures_at(incident, name, node) for node in active_nodes(incident) if node not in running)
     have_failed = all(any(other.operation == "start" for other in there) for there in spares)

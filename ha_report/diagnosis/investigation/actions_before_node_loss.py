@@ -9,10 +9,10 @@ from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, PACKAGE
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import lines_between, words_of
+from ha_report.incident.lines.system_log import lines_between, without_header
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.tolerances import LINK_PINGS, LINK_REPORTED, LONGEST_TOKEN
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
@@ -48,13 +48,17 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     change = next((each for each in own if each.kind == PACKAGE or _DISRUPTIVE.fullmatch(each.subject)), None)
     if change is None:
         return None
-    sentence = Phrase("{change} {when}", change=change.sentence, when=Phrase("at {time}", time=clock(change.time_us)))
+    sentence = Phrase(
+        "{change} {when}", change=change.sentence, when=Phrase("at {time}", time=format_time(change.time_us))
+    )
     parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(incident, change.sources))]
     for _, line in lines_between(incident, change.node, change.time_us, down_us):
         fields = incident.fields_of(line.text)
         if fields.program not in (*CLUSTER_DAEMONS, "sudo") and _OF_NETWORK.search(fields.message) and len(parts) == 1:
             parts.append(
-                Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=words_of(line)), (line,))
+                Part(
+                    Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,)
+                )
             )
     is_firewall = _FIREWALL.search(change.command or change.subject) is not None
     steps = tuple(_steps(change.node, is_firewall=is_firewall))

@@ -8,14 +8,14 @@ from typing import NamedTuple
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.diagnosis.investigation.symptom_match import has_usable_values
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, between, events_of, file_rank, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, MAX_TEXT_LENGTH, between, events_of, file_rank, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
 from ha_report.incident.nodes.membership_changes import label_of, node_names
 from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTS, LATEST_JOIN, START_OR_STOP_NOTICED
-from ha_report.incident.wording.phrases import without_loose_end
+from ha_report.incident.wording.phrases import strip_trailing_punctuation
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
@@ -77,7 +77,7 @@ def _of_site(incident: Incident) -> Iterator[Event]:
     rows = [row for row in site().symptoms if row.programs]
     for event in incident.event_rows if rows else ():
         if not _is_statement(event) and any(
-            event.program in row.programs and row.search(event.text[:LONGEST]) for row in rows
+            event.program in row.programs and row.search(event.text[:MAX_TEXT_LENGTH]) for row in rows
         ):
             yield event
 
@@ -93,7 +93,7 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
         *_of_site(incident),
         *_other_pasted_lines(incident),
     ):
-        match = symptom_of(event.program, event.text[:LONGEST])
+        match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH])
         if match is None or _was_retried(incident, event) or is_about_other_unit(incident, event.program, event.text):
             continue
         symptom, names = match
@@ -237,7 +237,7 @@ def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, st
             return row, {
                 name: tidy
                 for name, value in names.items()
-                if value and not re.search(r"[{}\0]", value) and (tidy := without_loose_end(value))
+                if value and not re.search(r"[{}\0]", value) and (tidy := strip_trailing_punctuation(value))
             }
     return None
 

@@ -15,9 +15,15 @@ from ha_report.diagnosis.investigation.service_endings import EndedBy, service_e
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import LogLevel, Weight, is_complaint, reports_success, shape_of
+from ha_report.incident.lines.message_form import (
+    LogLevel,
+    Weight,
+    is_complaint,
+    reports_success,
+    without_varying_numbers,
+)
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.operations.run_periods import before, good_periods
+from ha_report.incident.operations.run_periods import baseline_period, good_periods
 from ha_report.incident.tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.knowledge.base import is_harmless
@@ -57,8 +63,8 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
     found: dict[str, ProgramMessage] = {}
     survived |= _beside_the_point(incident, trouble, grave)
     for line in sorted(grave, key=lambda line: _rank(line, survived)):
-        if shape_of(line.words) not in usual:
-            found.setdefault(shape_of(line.words), line)
+        if without_varying_numbers(line.words) not in usual:
+            found.setdefault(without_varying_numbers(line.words), line)
     has_own = any(line.origin is MessageOrigin.SERVICE and line not in survived for line in found.values())
     return *(() if has_own else _last_words(incident, trouble)), *found.values()
 
@@ -87,7 +93,7 @@ def _last_words(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
         for line in own
         if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
         if not (reports_success(line.words) or _FAREWELL.match(line.words) or _is_of_namesake(trouble, line))
-        if shape_of(line.words) not in _usual(incident, trouble)
+        if without_varying_numbers(line.words) not in _usual(incident, trouble)
     ]
     return ([line for line in last if is_complaint(line.words)] or last)[-1:]
 
@@ -164,7 +170,11 @@ def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...
 def _usual(incident: Incident, trouble: Trouble) -> set[str]:
     """Return the shapes of the messages that were also written while all was well."""
     periods = good_periods(incident, trouble.failure) if trouble.failure else []
-    return {shape_of(line.words) for node, period in periods for line in statements_in(incident, trouble, node, period)}
+    return {
+        without_varying_numbers(line.words)
+        for node, period in periods
+        for line in statements_in(incident, trouble, node, period)
+    }
 
 
 def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
@@ -172,8 +182,8 @@ def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
     lines = statements_of(incident, trouble)
     progress = last_progress(incident, trouble) if trouble.timed_out else None
     passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
-    remaining = {shape_of(line.words) for line in lines if line not in passed}
-    return _usual(incident, trouble) | ({shape_of(line.words) for line in passed} - remaining)
+    remaining = {without_varying_numbers(line.words) for line in lines if line not in passed}
+    return _usual(incident, trouble) | ({without_varying_numbers(line.words) for line in passed} - remaining)
 
 
 def companion_of(
@@ -182,10 +192,15 @@ def companion_of(
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
     if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
         return None
-    periods = (before(first_us), *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)))
+    periods = (
+        baseline_period(first_us),
+        *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)),
+    )
     earlier, at_first, at_last = (system_statements(incident, node, period, frozenset()) for period in periods)
-    shapes = {shape_of(line.words) for line in at_last} - {shape_of(line.words) for line in earlier}
-    return next((line for line in at_first if shape_of(line.words) in shapes and _is_grave(line)), None)
+    shapes = {without_varying_numbers(line.words) for line in at_last} - {
+        without_varying_numbers(line.words) for line in earlier
+    }
+    return next((line for line in at_first if without_varying_numbers(line.words) in shapes and _is_grave(line)), None)
 
 
 def has_given_up(incident: Incident, trouble: Trouble) -> bool:
@@ -221,13 +236,13 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         for line in statements_of(incident, trouble)
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
-    early = {shape_of(line.words) for line in lines if line.time_us < middle_us}
+    early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}
     working = [
         line
         for line in lines
         if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
         and line.level < LogLevel.ERROR
         and line.weight is Weight.NOTHING
-        and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
+        and (_AT_WORK.search(line.words) or without_varying_numbers(line.words) not in early)
     ]
     return max(reversed(working), key=lambda line: line.time_us, default=None)

@@ -30,7 +30,7 @@ from ha_report.diagnosis.investigation.program_messages import MessageOrigin, st
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import status_of
@@ -121,14 +121,16 @@ def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
     """Return for each node the last failure of a resource, if that lasts."""
     last_ones = {failure.node: failure for failure in failures_of_resource(incident, resource)}
     return {
-        node: trouble for node, last in last_ones.items() if (trouble := from_failures.of_failure(incident, last)).lasts
+        node: trouble
+        for node, last in last_ones.items()
+        if (trouble := from_failures.trouble_of_failure(incident, last)).lasts
     }
 
 
 @per_incident
 def _peers(incident: Incident, resource: str) -> tuple[str, ...]:
     """Return the nodes on which no failure of a resource lasts; first where it runs, then where it ran."""
-    ran = (stay.node for stay in reversed(stays_of(incident, resource)))
+    ran = (stay.node for stay in reversed(run_intervals_of(incident, resource)))
     nodes = dict.fromkeys((*whereabouts(incident, resource).running, *ran, *cluster_nodes(incident)))
     return tuple(node for node in nodes if node not in _lasting(incident, resource))
 

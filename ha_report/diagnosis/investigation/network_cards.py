@@ -92,9 +92,9 @@ def card_fault(incident: Incident, node: str | None, time_us: int | None) -> Car
 
 def pasted_card_fault(incident: Incident) -> CardFault | None:
     """Return the gravest fault of a network card in the pasted lines of one node, whatever their times are."""
-    lines = [line for line in open_lines(incident) if line.is_of_cluster or _OF_KERNEL.search(line.line.text)]
+    lines = [line for line in open_lines(incident) if line.is_made_by_daemon or _OF_KERNEL.search(line.line.text)]
     nodes = {line.node for line in lines} - {None}
-    of_kernel = sorted((line.line for line in lines if not line.is_of_cluster), key=lambda line: line.line)
+    of_kernel = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
     found = _gravest(of_kernel) if len(nodes) <= 1 else None
     return found and found._replace(node=next(iter(nodes), None))
 

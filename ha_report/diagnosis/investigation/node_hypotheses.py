@@ -14,7 +14,7 @@ from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, pani
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Panic
-from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of, token_timeout
+from ha_report.incident.nodes.stalls import Stall, stall_of, stalled_reporter, token_timeout
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
@@ -63,7 +63,7 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
         sources = tuple(Source(line.file, line.line) for line in card.lines)
         yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, thing=card.nic)
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
-    if may_have_run and (stall := blind_observer(incident, episode.departure)):
+    if may_have_run and (stall := stalled_reporter(incident, episode.departure)):
         clause = Phrase(
             "{writer}, which reported the loss, was frozen {length}", writer=stall.node, length=stall.length
         )

@@ -12,12 +12,12 @@ from itertools import chain, islice
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cluster_config.service_names import is_one_of
-from ha_report.incident.event_lookups import OF_MACHINE
-from ha_report.incident.history.later_recovery import has_worked, is_overtaken
+from ha_report.incident.cluster_config.service_names import matches_program_name
+from ha_report.incident.event_lookups import SYSTEM_PROGRAMS
+from ha_report.incident.history.later_recovery import cluster_recovered_after, has_worked
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity
-from ha_report.incident.lines.message_form import is_complaint, shape_of
+from ha_report.incident.lines.message_form import is_complaint, without_varying_numbers
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of, stamps_of
@@ -79,9 +79,9 @@ class PastedLine(NamedTuple):
         return Source(self.line.file, self.line.line)
 
     @property
-    def is_of_cluster(self) -> bool:
+    def is_made_by_daemon(self) -> bool:
         """Whether a daemon or an agent wrote it."""
-        is_known = self.event is not None and self.event.program not in OF_MACHINE
+        is_known = self.event is not None and self.event.program not in SYSTEM_PROGRAMS
         return is_known or self.agent is not None or self.writer in CLUSTER_DAEMONS
 
 
@@ -102,8 +102,8 @@ def open_lines(incident: Incident) -> list[PastedLine]:
     """Return the `pasted_lines` after which the cluster did not recover; of those that differ in numbers, the first."""
     found: dict[tuple[str | None, ...], PastedLine] = {}
     for line in pasted_lines(incident):
-        if not is_overtaken(incident, line.source, line.latest_us):
-            found.setdefault((line.node, line.writer, shape_of(line.message)), line)
+        if not cluster_recovered_after(incident, line.source, line.latest_us):
+            found.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
     return list(found.values())
 
 
@@ -136,17 +136,17 @@ def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedL
 
     If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
     """
-    failed = [from_failures.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
+    failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
     is_alive = has_worked(incident)
-    of_cluster = (line.stamp for line in lines if line.is_of_cluster and (line.is_sure or not is_alive))
+    of_cluster = (line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_alive))
     stamps = chain(of_cluster, () if is_alive else _ends(incident), *(stamps_of(incident, each) for each in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
     is_near = cache(
         lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
     )
     for line in lines:
-        is_own = line.is_of_cluster or is_one_of((line.writer or "").lower(), speakers)
+        is_own = line.is_made_by_daemon or matches_program_name((line.writer or "").lower(), speakers)
         if line.stamp is None or is_own or is_near(_minute_of(line.stamp)):
             yield line
 

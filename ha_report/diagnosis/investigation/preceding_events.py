@@ -4,13 +4,13 @@ import posixpath
 from bisect import bisect_left, bisect_right
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
@@ -32,7 +32,7 @@ def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
         for each in monitors
         if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(each))
     )
-    return next((from_failures.of_failure(incident, each) for each in found), None)
+    return next((from_failures.trouble_of_failure(incident, each) for each in found), None)
 
 
 def _times(failure: Failure) -> list[int]:
@@ -52,7 +52,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in before}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
-        if len(before) > len(proof) or not last_good_stay(incident, failure.resource, None, None):
+        if len(before) > len(proof) or not last_good_run(incident, failure.resource, None, None):
             return None
         sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
         return Hypothesis(Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
@@ -81,7 +81,7 @@ def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
 @per_incident
 def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
     """Return when a resource began to run for a while, and when it failed, each in order."""
-    stays = stays_of(incident, resource)
+    stays = run_intervals_of(incident, resource)
     starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > SERVICE_WORKED)
     failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
     return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))

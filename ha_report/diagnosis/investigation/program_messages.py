@@ -17,33 +17,33 @@ from ha_report.diagnosis.investigation.pasted_lines import (
 )
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.cluster_config.service_names import is_one_of, service_names
+from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     LogLevel,
     Weight,
-    are_telling,
+    are_informative,
     bare_message,
     clause_of,
     is_complaint,
     is_general,
     is_mentioned,
     level_of,
-    shape_of,
     weight_of,
+    without_varying_numbers,
 )
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.lines.timestamps import stamp_of, stamps_of
 from ha_report.incident.lines.whole_messages import is_frame, whole_messages
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
-from ha_report.incident.operations.agent_log import last_lines, words_in
+from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, is_logged, result_lines
 from ha_report.incident.tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
@@ -130,7 +130,7 @@ def statement_with(incident: Incident, trouble: Trouble, message: str) -> Progra
         if is_mentioned(words, event.text):
             words = (
                 bare_message(clause_of(agent_message(event)))
-                if trouble.agent and message == clean(event.text)
+                if trouble.agent and message == join_escaped_lines(event.text)
                 else words
             )
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
@@ -181,10 +181,10 @@ def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> 
     """Return the lines that tell something or have one of the names; they are many, so they are sifted as a column."""
     texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
     if not names:
-        return compress(lines, are_telling(texts))
+        return compress(lines, are_informative(texts))
     naming = re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
     mentions = map(naming.search, map(str.lower, texts))
-    return compress(lines, map(any, zip(are_telling(texts), mentions, strict=True)))
+    return compress(lines, map(any, zip(are_informative(texts), mentions, strict=True)))
 
 
 def _whole(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
@@ -216,8 +216,8 @@ def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Progra
         or any(clarity(agent_message(each)) >= Clarity.EVENT for each in trouble.reports)
     ):
         return
-    for line in last_lines(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
-        words = bare_message(clause_of(words_in(line)))
+    for line in agent_lines_before_result(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+        words = bare_message(clause_of(agent_line_message(line)))
         is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _NOT_STARTED.search(words)
         if level_of(line.text) is LogLevel.LOW and is_reason:
             yield ProgramMessage(
@@ -273,7 +273,7 @@ def _above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
         written, fields = stamp_of(line.text), incident.fields_of(line.text)
         is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
-        if is_near and (fields.program is None or is_one_of(fields.program.lower(), trouble.speakers)):
+        if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
             said = _statement(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
             # Some daemons write no level to the system log.
@@ -307,8 +307,8 @@ def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
         lines = lines_before(incident, stamps_of(incident, trouble), length_s)
     shapes = set()
     for line in lines:
-        if _can_be_of(incident, trouble, line) and shape_of(line.message) not in shapes:
-            shapes.add(shape_of(line.message))
+        if _can_be_of(incident, trouble, line) and without_varying_numbers(line.message) not in shapes:
+            shapes.add(without_varying_numbers(line.message))
             text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
             words = bare_message(text or line.message).rstrip(".! ")
             yield ProgramMessage(
@@ -337,14 +337,14 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     if program in CLUSTER_DAEMONS:
         return MessageOrigin.SERVICE if names == {program} else None
     name = program.strip("()").rpartition("/")[2].lower()  # systemd logs as "(name)" until it runs the program
-    if is_one_of(name, names) or is_one_of(program.lower(), names):
+    if matches_program_name(name, names) or matches_program_name(program.lower(), names):
         return MessageOrigin.SERVICE
     if program == "kernel":
         return MessageOrigin.KERNEL
     if program == "systemd":
         unit, is_of_unit, _ = text.partition(".service: ")
-        return MessageOrigin.SERVICE if is_of_unit and is_one_of(unit.lower(), names) else None
-    if _BACKGROUND.match(program) or is_one_of(name, _names_of_failed(incident)):
+        return MessageOrigin.SERVICE if is_of_unit and matches_program_name(unit.lower(), names) else None
+    if _BACKGROUND.match(program) or matches_program_name(name, _names_of_failed(incident)):
         return None
     return MessageOrigin.BYSTANDER
 

@@ -21,11 +21,11 @@ from ha_report.incident.changes.model import (
     COMMAND,
     FILE,
     KERNEL,
-    OF_NODE,
+    NODE_KINDS,
     PACKAGE,
     SETTING,
     Change,
-    attributed,
+    describe_change,
 )
 from ha_report.incident.changes.net_changes import net_changes
 from ha_report.incident.changes.revisions import unchanged_configuration
@@ -40,7 +40,7 @@ from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.incident.troubles import from_failures
-from ha_report.incident.wording.phrases import clock, date_and_clock, listed
+from ha_report.incident.wording.phrases import format_date_time, format_time, listed
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true
 from ha_report.times import SECOND, microseconds
@@ -97,7 +97,9 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
     ):
         return _with_touching(incident, finding)
     failure = _recent_failure(incident, finding)
-    triggered = with_trigger(incident, finding, from_failures.of_failure(incident, failure)) if failure else None
+    triggered = (
+        with_trigger(incident, finding, from_failures.trouble_of_failure(incident, failure)) if failure else None
+    )
     return triggered or _with_touching(incident, finding)
 
 
@@ -164,7 +166,7 @@ def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[C
     recent = [
         change
         for change in _between(changes_of(incident), min(since.values()), time_us)
-        if change.time_us > since.get(change.node if change.kind in OF_NODE else None, END_OF_TIME)
+        if change.time_us > since.get(change.node if change.kind in NODE_KINDS else None, END_OF_TIME)
     ]
     edits = {change.command for change in recent if change.kind == FILE}  # these tell their command
     for change in net_changes(recent):
@@ -221,7 +223,7 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
         *(
             program
             for failure in failed.values()
-            for program in programs_of(from_failures.of_failure(incident, failure).agent)
+            for program in programs_of(from_failures.trouble_of_failure(incident, failure).agent)
         ),
     ]
     said = [
@@ -247,7 +249,7 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
 def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
     if subject.faulty and change.kind not in (PACKAGE, BOOT, KERNEL) and not _may_break(subject, change):
         return _Touch.NOT
-    if change.kind not in OF_NODE:
+    if change.kind not in NODE_KINDS:
         is_answer = (
             not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= CHANGE_REJECTED
         )
@@ -350,9 +352,9 @@ def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
     """Return the part that tells the last of some changes, with the nodes of all."""
     last = {change.node: change for change in same}
     change, end_us = same[-1], min(time_us, incident.window_us[1] or time_us)
-    is_exact = change.since_us is None or change.kind in OF_NODE
+    is_exact = change.since_us is None or change.kind in NODE_KINDS
     begin_us = min(other.time_us for other in last.values()) if is_exact else change.since_us or 0
-    shown = clock if abs(end_us - begin_us) < RECENT_CHANGE // 2 else date_and_clock
+    shown = format_time if abs(end_us - begin_us) < RECENT_CHANGE // 2 else format_date_time
     if begin_us // SECOND == change.time_us // SECOND:
         when = Phrase("at {time}", time=shown(change.time_us))
     else:
@@ -361,7 +363,7 @@ def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
     proof = quotes(incident, (source for change in last.values() for source in change.sources))
     if change.kind == FILE and change.command:  # sed -i, for one, replaces a link with a file
         when = Phrase("{when}, with {program}", when=when, program=change.command.partition(" ")[0])
-    return Part(Aspect.CHANGED, Phrase("{change}.", change=attributed(change, nodes, when)), proof)
+    return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)
 
 
 def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]:

@@ -19,7 +19,7 @@ from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.named_things import Message
-from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.configuration import OpenFile
 from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.boots import boots_by_node
@@ -28,7 +28,7 @@ from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
@@ -48,20 +48,20 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
     pattern = re.compile(row.system_log) if row.system_log else None
     proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MOST_PROOF] if pattern else []
     inquiry = inquiry._replace(
-        messages=(Message(found.message),), context=tuple(Message(words_of(line)) for line in proof)
+        messages=(Message(found.message),), context=tuple(Message(without_header(line)) for line in proof)
     )
     users = _users(incident, trouble, row, inquiry.named)[:_MOST_PROOF]
     texts = [
         found.message,
         *map(agent_message, trouble.reports[-_MOST_LINES:]),
         *trouble.reasons,
-        *map(words_of, proof),
+        *map(without_header, proof),
         *_on_account(inquiry),
     ]
     results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
     checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
-    logged = Phrase("At that time the log says: {line}.", line=words_of(proof[0])) if proof else ""
-    is_shared = row.is_of_configuration and row.confidence == CERTAIN
+    logged = Phrase("At that time the log says: {line}.", line=without_header(proof[0])) if proof else ""
+    is_shared = row.is_configuration_error and row.confidence == CERTAIN
     of_row = Hypothesis(
         Basis.ROW,
         LIKELY if users and found.proof == CAUSE_UNKNOWN else found.proof,
@@ -127,7 +127,7 @@ def _tested(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -
 
 def found_words(candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
     """Return the values of a candidate's words, and the first text that has them; they can also span several texts."""
-    lines = [clean(text)[:SEARCHED] for text in texts]
+    lines = [join_escaped_lines(text)[:SEARCHED] for text in texts]
     whole = "; ".join(lines)[:SEARCHED]
     found = [match for line in (*lines, whole) for match in candidate.pattern.finditer(line)]
     if not found:

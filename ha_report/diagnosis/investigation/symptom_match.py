@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
 from ha_report.incident.lines.message_form import is_general
-from ha_report.incident.wording.phrases import clean, without_loose_end
+from ha_report.incident.wording.phrases import join_escaped_lines, strip_trailing_punctuation
 from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
@@ -73,12 +73,12 @@ def symptom_in_messages(
 
 def searched(text: str) -> str:
     """Return the part of a message in which rows are searched."""
-    return clean(text)[:SEARCHED]
+    return join_escaped_lines(text)[:SEARCHED]
 
 
 def _is_of_stock_agent(row: Symptom) -> bool:
     """Say whether a row is a built-in one of a single agent; a site's own row names all agents for which it holds."""
-    return row.breadth == OF_ONE_AGENT and not row.is_of_site
+    return row.breadth == OF_ONE_AGENT and not row.is_site_specific
 
 
 def _has_own_words(found: FoundSymptom) -> bool:
@@ -165,7 +165,7 @@ def values_in(match: re.Match[str]) -> dict[str, str]:
     return {
         GROUP_NUMBER.sub("", name): tidy
         for name, value in match.groupdict().items()
-        if value and "{" not in value and (tidy := without_loose_end(value))
+        if value and "{" not in value and (tidy := strip_trailing_punctuation(value))
     }
 
 
@@ -204,7 +204,9 @@ def has_usable_values(row: Symptom, match: re.Match[str]) -> bool:
     "directory '' does not exist" is about a setting that could not be read, not about a directory.
     """
     values = ((GROUP_NUMBER.sub("", name), value) for name, value in match.groupdict().items() if value is not None)
-    return row.is_of_site or all(_is_usable(row, name, value) for name, value in values if name in row.title_names)
+    return row.is_site_specific or all(
+        _is_usable(row, name, value) for name, value in values if name in row.title_names
+    )
 
 
 def _is_usable(row: Symptom, name: str, value: str) -> bool:
@@ -212,7 +214,7 @@ def _is_usable(row: Symptom, name: str, value: str) -> bool:
         return f"{{{name}}}" not in row.title  # the title has other words for it
     if value in _NULL_POINTERS:
         return False
-    return name not in _OF_NODES or _NODE_NAME.fullmatch(without_loose_end(value)) is not None
+    return name not in _OF_NODES or _NODE_NAME.fullmatch(strip_trailing_punctuation(value)) is not None
 
 
 def is_of_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> bool:
@@ -221,7 +223,7 @@ def is_of_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> b
     A unit that it requires counts as well: systemd then calls that a unit, and names both.
     """
     standard, _, name = (agent or "").partition(":")
-    if standard not in SERVICE_CLASSES or row.is_of_site or "unit" not in row.title_names:
+    if standard not in SERVICE_CLASSES or row.is_site_specific or "unit" not in row.title_names:
         return False
     own = _stem(name)
     units = (value for group, value in match.groupdict().items() if value and GROUP_NUMBER.sub("", group) == "unit")
@@ -231,7 +233,7 @@ def is_of_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> b
 
 def _stem(unit: str) -> str:
     """Return the name of a service; Pacemaker completes "name@" with the name of the node."""
-    return without_loose_end(unit).strip("'\"").removesuffix(".service").partition("@")[0]
+    return strip_trailing_punctuation(unit).strip("'\"").removesuffix(".service").partition("@")[0]
 
 
 def names_a_cause(symptom: str | None) -> bool:

@@ -16,7 +16,7 @@ from ha_report.diagnosis.investigation.symptom_match import (
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.lines.message_form import without_varying_numbers
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.lines.timestamps import stamp_of
 from ha_report.incident.nodes.fence_devices import words_of_agent
@@ -35,7 +35,7 @@ _LESS_RELIABLE = ("agent-warning", "agent-output")  # than the errors of an agen
 
 def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:
     """Return the row that knows a message of a failed operation."""
-    return row_for(incident, from_failures.of_failure(incident, failure))
+    return row_for(incident, from_failures.trouble_of_failure(incident, failure))
 
 
 @per_incident
@@ -105,7 +105,7 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     if _in_lines(incident, trouble, lines) is None:
         return None
     unrelated = unrelated_shapes(incident, trouble)
-    lines = [line for line in lines if shape_of(line.words) not in unrelated]
+    lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
     found = _in_lines(incident, trouble, lines)
     if found is None or found.symptom.breadth != OF_ALL:
         return found
@@ -113,7 +113,7 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     deciding = deciding_line(incident, trouble)
     whole = (
         [deciding._replace(text=deciding.words), deciding]
-        if deciding and shape_of(deciding.words) not in unrelated
+        if deciding and without_varying_numbers(deciding.words) not in unrelated
         else []
     )
     of_systemd = [line for line in lines if line.speaker == "systemd"]
@@ -123,7 +123,7 @@ def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
 def _is_hearsay(found: FoundSymptom) -> bool:
     """Say whether an agent only reports, as a client, that its service did not answer or let it in."""
     is_down = found.proof != CERTAIN and only_finds_service_down(found.message)
-    return not found.symptom.is_of_site and (is_down or Error.LOGIN in classified(found.message).errors)
+    return not found.symptom.is_site_specific and (is_down or Error.LOGIN in classified(found.message).errors)
 
 
 def _tells_more(own: FoundSymptom, of_agent: FoundSymptom) -> bool:

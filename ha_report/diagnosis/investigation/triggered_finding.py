@@ -14,7 +14,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, POSSIBLE
 from ha_report.translation import Phrase
 
@@ -57,7 +57,7 @@ def _occasions(trigger: Trigger) -> Iterator[str]:
 
 def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
     activity = trigger.activity
-    words = {"node": trouble.node, "time": clock(activity.begin_us)}
+    words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
         sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file

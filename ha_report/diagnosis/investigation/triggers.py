@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.model import COMMAND, PACKAGE
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_form import is_complaint
@@ -94,7 +94,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
 
 def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
     resource, node = trouble.resource or "", trouble.node
-    stays = stays_of(incident, resource)
+    stays = run_intervals_of(incident, resource)
     if not stays or node is None or trouble.time_us is None:
         return []
     onset_us = onset_of(incident, resource, trouble.time_us)
@@ -277,7 +277,9 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
     """Yield what ran when the data of a service changed on a node where the service was not running."""
     if not search.message.errors <= {Error.MISSING, Error.DENIED} or any(map(has_fixed_content, search.message.paths)):
         return
-    stays = [stay for stay in stays_of(search.incident, search.trouble.resource or "") if stay.node == search.node]
+    stays = [
+        stay for stay in run_intervals_of(search.incident, search.trouble.resource or "") if stay.node == search.node
+    ]
     for line in gathered_sections(search.incident, search.node, "culprits.txt").get("changed", ()):
         second, _, folder = line.text.partition("\t")
         time_us = (whole_number(second) or 0) * SECOND

@@ -8,17 +8,17 @@ from ha_report.incident.changes.machines import node_changes
 from ha_report.incident.changes.model import (
     BOOT,
     COMMAND,
+    CONFIGURATION_KINDS,
     CONSTRAINT,
     FILE,
     KERNEL,
-    OF_CONFIGURATION,
     PACKAGE,
     RULE,
     TICKET,
     Change,
 )
 from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
-from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.history.later_recovery import end_of_set_up
 from ha_report.incident.history.mode_switches import configuration_changes
 from ha_report.incident.history.run_intervals import placement
@@ -60,7 +60,7 @@ def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int
     """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
     if first_resources_us is None:
         return end_of_set_up(incident) or 0
-    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None)
+    first = next((stay for stay in placement(incident) if is_user_service(incident, stay.resource)), None)
     if first is None:
         return first_resources_us
     return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
@@ -99,7 +99,7 @@ def _could_have_made(command: Change, change: Change) -> bool:
     delay_us, words = change.time_us - command.time_us, (command.command or "").split()
     if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
         return False
-    if change.kind in OF_CONFIGURATION or change.kind == TICKET:
+    if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
         is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
         return command.subject in _CIB_TOOLS and delay_us <= (
             NAMED_COMMAND_CHANGES_CIB if is_named else COMMAND_CHANGES_CIB

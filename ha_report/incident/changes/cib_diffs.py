@@ -63,7 +63,7 @@ class Patch(NamedTuple):
     origin: PatchOrigin
 
     @property
-    def is_of_cluster(self) -> bool:
+    def is_made_by_daemon(self) -> bool:
         """Whether one of the cluster's daemons made it."""
         return self.origin.client in DAEMONS
 
@@ -81,7 +81,7 @@ def patches_of(incident: Incident) -> list[Patch]:
         if key not in found:
             lines, origin = diff_at(incident, head)
             patch = Patch(head.time_us or 0, epoch, tuple(_edits(lines)), origin)
-            if not (patch.is_of_cluster and origin.operation == "cib_replace"):  # a node that joins gets a copy
+            if not (patch.is_made_by_daemon and origin.operation == "cib_replace"):  # a node that joins gets a copy
                 found[key] = patch
     return list(found.values())
 

@@ -8,7 +8,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.cib_diffs import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.limits import MOST_CIBS
 from ha_report.incident.changes.model import ADDED, RESOURCE, SETTING, Change
-from ha_report.incident.changes.revisions import Saved, saved_configurations
+from ha_report.incident.changes.revisions import SavedCib, saved_configurations
 from ha_report.incident.changes.tree import Tree
 from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import INPUT_BEHIND_DIFF
@@ -22,29 +22,29 @@ _SWITCHES = ("attributes standby", "attributes maintenance", "property maintenan
 _MAX_MANUAL_CHANGES = 20  # a property or node attribute that changes more often is set by a program
 
 
-class Followed(NamedTuple):
+class ConfigurationHistory(NamedTuple):
     """The changes of the configuration."""
 
     changes: list[Change]
     first_resources_us: int | None = None  # when a new cluster got its first resources
 
 
-def followed(incident: Incident) -> Followed:
+def configuration_history(incident: Incident) -> ConfigurationHistory:
     """Return the changes in order of their epochs, without the state that programs keep in the configuration."""
     saved, patches = _sampled(saved_configurations(incident)), patches_of(incident)
     tracker = _ConfigurationTracker(incident, saved[0] if saved else None)
     logged = {patch.epoch: patch.time_us for patch in patches}
-    steps: list[tuple[int, bool, Patch | Saved]] = [(patch.time_us, False, patch) for patch in patches]
+    steps: list[tuple[int, bool, Patch | SavedCib]] = [(patch.time_us, False, patch) for patch in patches]
     steps += [(logged.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
     changes = [
         change
         for _, _, step in sorted(steps, key=lambda step: step[:2])
         for change in (tracker.after_patch(step) if isinstance(step, Patch) else tracker.after_cib(step))
     ]
-    return Followed(_without_state(_with_users(changes, saved, logged)), tracker.first_resources_us)
+    return ConfigurationHistory(_without_state(_with_users(changes, saved, logged)), tracker.first_resources_us)
 
 
-def _sampled(saved: list[Saved]) -> list[Saved]:
+def _sampled(saved: list[SavedCib]) -> list[SavedCib]:
     half = MOST_CIBS // 2
     return saved if len(saved) <= MOST_CIBS else saved[: -half : len(saved) // half] + saved[-half:]
 
@@ -52,7 +52,7 @@ def _sampled(saved: list[Saved]) -> list[Saved]:
 class _ConfigurationTracker:
     """Keeps the current configuration while diffs and CIBs are applied in order."""
 
-    def __init__(self, incident: Incident, first: Saved | None) -> None:
+    def __init__(self, incident: Incident, first: SavedCib | None) -> None:
         self._incident = incident
         self._first = first, self._read(first) if first else None
         self._tree = Tree(self._first[1])
@@ -62,7 +62,7 @@ class _ConfigurationTracker:
         self._is_new = False
         self.first_resources_us: int | None = None
 
-    def _read(self, cib: Saved) -> Tree | None:
+    def _read(self, cib: SavedCib) -> Tree | None:
         root = self._incident.cibs[cib.file]()
         return None if root is None else Tree.of(root, cib.file)
 
@@ -76,9 +76,9 @@ class _ConfigurationTracker:
             for change in self._tree.apply(patch.edits)
         ]
         self._note_set_up(changes)
-        return [] if patch.is_of_cluster else changes
+        return [] if patch.is_made_by_daemon else changes
 
-    def after_cib(self, cib: Saved) -> list[Change]:
+    def after_cib(self, cib: SavedCib) -> list[Change]:
         """Return the changes that a saved CIB reveals beyond the logged diffs."""
         epoch = cib.revision.epoch
         if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + INPUT_BEHIND_DIFF):
@@ -93,7 +93,7 @@ class _ConfigurationTracker:
         self._whole_us = max(self._whole_us, cib.last_seen_us)
         return changes
 
-    def _dated(self, changes: Iterator[Change], cib: Saved) -> Iterator[Change]:
+    def _dated(self, changes: Iterator[Change], cib: SavedCib) -> Iterator[Change]:
         """Yield the changes with the time and the author of the CIB's last change, if there was no other one."""
         since_us, revision = min(self._whole_us, cib.seen_us), cib.revision
         is_dated = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
@@ -113,7 +113,7 @@ class _ConfigurationTracker:
             self.first_resources_us = added.time_us
 
 
-def _with_users(changes: list[Change], saved: Sequence[Saved], logged: dict[int, int]) -> list[Change]:
+def _with_users(changes: list[Change], saved: Sequence[SavedCib], logged: dict[int, int]) -> list[Change]:
     """Add the account to logged changes: only the CIB of that epoch names it."""
     users = {logged[cib.revision.epoch]: cib.revision.user for cib in saved if cib.revision.epoch in logged}
     return [

@@ -10,8 +10,8 @@ from ha_report.translation import Phrase
 
 SETTING, RESOURCE, CONSTRAINT, OBJECT = "setting", "resource", "constraint", "object"  # object: a node, a tag, an alert
 TICKET, RULE, PACKAGE, FILE, COMMAND, BOOT, KERNEL = "ticket", "rule", "package", "file", "command", "boot", "kernel"
-OF_CONFIGURATION = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
-OF_NODE = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
+CONFIGURATION_KINDS = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
+NODE_KINDS = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
 ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 
 _MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
@@ -49,7 +49,7 @@ SENTENCES_WITH_USER = {
     (BOOT, "booted"): "{subject} came up from the reboot by {user}",
     (KERNEL, CHANGED): "{user} rebooted {subject} into the kernel {after} (before: {before})",
 }
-OTHERWISE = "{subject} was changed"
+FALLBACK_SENTENCE = "{subject} was changed"
 
 
 class Change(NamedTuple):
@@ -75,25 +75,25 @@ class Change(NamedTuple):
         """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
         if self.kind == SETTING:
             return _mode_sentence(self) or _timeout_sentence(self) or _setting_sentence(self)
-        if self.kind in OF_CONFIGURATION:
+        if self.kind in CONFIGURATION_KINDS:
             return _ban_or_move_sentence(self) or _object_sentence(self)
         if (self.kind, self.effect) == (FILE, CHANGED) and (known := _owner_or_mode(self)):
             return known
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
         key = self.kind, self.effect
-        template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, OTHERWISE)
+        template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, FALLBACK_SENTENCE)
         return Phrase(template, subject=self.subject, **{name: word for name, word in words.items() if word})
 
     @property
     def sentence(self) -> Phrase:
         """Who changed what and where, without a full stop."""
-        return attributed(self, None if self.kind in (BOOT, KERNEL) else self.node)
+        return describe_change(self, None if self.kind in (BOOT, KERNEL) else self.node)
 
 
-def attributed(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
+def describe_change(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
     """Return who changed what, with the nodes that it changed and the time."""
     what = change.what
-    if change.kind in OF_NODE and nodes:
+    if change.kind in NODE_KINDS and nodes:
         what = Phrase("{change} on {node}", change=what, node=nodes)
     return Phrase("{change} {when}", change=what, when=when) if when else what
 

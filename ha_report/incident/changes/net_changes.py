@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable
 
-from ha_report.incident.changes.model import ADDED, DELETED, OF_CONFIGURATION, TICKET, Change, differ
+from ha_report.incident.changes.model import ADDED, CONFIGURATION_KINDS, DELETED, TICKET, Change, differ
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
     """Return one change for each setting or object, leaving out those that were reverted."""
     found: dict[object, Change] = {}
     for number, change in enumerate(changes):
-        if change.kind not in OF_CONFIGURATION and change.kind != TICKET:
+        if change.kind not in CONFIGURATION_KINDS and change.kind != TICKET:
             found[number] = change
             continue
         first = found.pop(key := (change.kind, change.subject, change.name), None)

@@ -12,7 +12,7 @@ from ha_report.times import SECOND, microseconds
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
-class Saved(NamedTuple):
+class SavedCib(NamedTuple):
     """The first file that has an epoch of the configuration."""
 
     file: str
@@ -24,12 +24,12 @@ class Saved(NamedTuple):
 
 
 @per_incident
-def saved_configurations(incident: Incident) -> list[Saved]:
+def saved_configurations(incident: Incident) -> list[SavedCib]:
     """Return one whole CIB for each epoch, in order of time."""
     gathered = {file.file: file.time_us for file in incident.facts}
     stopped = {file.node for file in incident.inputs if file.marks_stopped_cluster}
     whole = {file.path: file.node for file in incident.inputs if file.is_whole and file.path in incident.cibs}
-    found: dict[int, Saved] = {}
+    found: dict[int, SavedCib] = {}
     for snapshot in incident.snapshots:
         revision, is_input = snapshot.revision, snapshot.time_us is not None
         if revision is None or snapshot.file not in whole:
@@ -38,7 +38,7 @@ def saved_configurations(incident: Incident) -> list[Saved]:
         written_us = _written_us(incident, revision)
         seen_us = snapshot.time_us or (gathered.get(snapshot.file) if is_current else None) or written_us
         if seen_us is not None:
-            new = Saved(snapshot.file, revision, seen_us, seen_us, written_us, is_input)
+            new = SavedCib(snapshot.file, revision, seen_us, seen_us, written_us, is_input)
             old = found.get(revision.epoch, new)
             first = old if old.seen_us <= seen_us else new
             found[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))

@@ -24,7 +24,7 @@ _PROMOTED_ROLE = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
 _PROMOTES = when_used(r":promote\b|\bpromote (?:resource )?\S+ then")
 
 
-class Tie(NamedTuple):
+class ConstraintEdge(NamedTuple):
     """An edge of the graph: a resource starts after another, runs with it, or avoids it."""
 
     kind: str  # "order", "colocation", "anti-colocation"
@@ -32,7 +32,7 @@ class Tie(NamedTuple):
     needed: str
     constraint: Constraint | None = None  # None: they are neighbours in a group
     is_mandatory: bool = True
-    is_of_role: bool = False  # it concerns only the promoted or the unpromoted instance
+    is_role_specific: bool = False  # it concerns only the promoted or the unpromoted instance
 
 
 def constraints(incident: Incident, kind: str | None = None) -> list[Constraint]:
@@ -43,7 +43,7 @@ def constraints(incident: Incident, kind: str | None = None) -> list[Constraint]
 
 def constraints_on(incident: Incident, name: str, kind: str | None = None) -> list[Constraint]:
     """Return the constraints that name a resource, or the group or clone that holds it."""
-    names = holder_names(incident, name)
+    names = name_and_parent_names(incident, name)
     return [row for row in constraints(incident, kind) if not names.isdisjoint(row.resources)]
 
 
@@ -52,7 +52,7 @@ def is_of_promotion(constraint: Constraint) -> bool:
     return _PROMOTED_ROLE.search(constraint.text) is not None
 
 
-def holder_names(incident: Incident, name: str) -> set[str]:
+def name_and_parent_names(incident: Incident, name: str) -> set[str]:
     """Return the names by which constraints can refer to a resource: its own, and those of its groups and clones."""
     shown = (base_name(state.parent) for state in states_of(incident, name) if state.parent)
     return {name, base_name(name), *shown, *(parent.id for parent in parents_of(incident, name))}
@@ -65,35 +65,37 @@ def outermost(incident: Incident, name: str) -> str:
 
 
 @per_incident
-def ties(incident: Incident) -> list[Tie]:
+def constraint_edges(incident: Incident) -> list[ConstraintEdge]:
     """Return all edges, those of groups first."""
     configured = next(configurations(incident), None)
     groups = [resource for resource in configured.resources if resource.kind == "group"] if configured else []
     neighbours = [pair for group in groups for pair in pairwise(group.children)]
-    found = [Tie(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
+    found = [ConstraintEdge(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
     return found + [edge for constraint in constraints(incident) for edge in _edges_of(constraint)]
 
 
-def _edges_of(constraint: Constraint) -> Iterator[Tie]:
+def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:
     names, score, text = constraint.resources, constraint.score or "", constraint.text
     is_set = bool(names[2:])
     for first, second in pairwise(names):
         if constraint.kind == "colocation":
             kind = "anti-colocation" if score.startswith("-") else "colocation"
-            yield Tie(kind, first, second, constraint, score == "INFINITY" and not is_set, bool(_ROLE.search(text)))
+            yield ConstraintEdge(
+                kind, first, second, constraint, score == "INFINITY" and not is_set, bool(_ROLE.search(text))
+            )
         elif constraint.kind == "order" and not score.startswith("-"):
             is_mandatory = score not in _OPTIONAL and not _STOPS_OR_UNORDERED.search(text)
-            yield Tie("order", second, first, constraint, is_mandatory, bool(_PROMOTES.search(text)))
+            yield ConstraintEdge("order", second, first, constraint, is_mandatory, bool(_PROMOTES.search(text)))
             if is_set:  # its members need not be in sequence
-                yield Tie("order", first, second, constraint, is_mandatory=False)
+                yield ConstraintEdge("order", first, second, constraint, is_mandatory=False)
 
 
-def tied_to(incident: Incident, kind: str, name: str) -> Iterator[str]:
+def linked_resources(incident: Incident, kind: str, name: str) -> Iterator[str]:
     """Yield the resources reachable from `name` over edges of `kind`, the nearest first.  Optional edges count, too."""
     edges, seen = _adjacency(incident, kind), set()
     pending = members_in(incident, base_name(name))
     for current in pending:
-        for needed in (other for alias in holder_names(incident, current) for other in edges.get(alias, ())):
+        for needed in (other for alias in name_and_parent_names(incident, current) for other in edges.get(alias, ())):
             if needed not in seen:
                 new = [member for member in members_in(incident, needed) if member not in seen]
                 seen.update(new)
@@ -103,13 +105,13 @@ def tied_to(incident: Incident, kind: str, name: str) -> Iterator[str]:
 
 def is_tied(incident: Incident, kind: str, name: str, needed: str) -> bool:
     """Say whether groups and constraints of a kind lead from a resource to another, or to a part of it."""
-    return not set(members_in(incident, needed)).isdisjoint(tied_to(incident, kind, name))
+    return not set(members_in(incident, needed)).isdisjoint(linked_resources(incident, kind, name))
 
 
 @per_incident
 def _adjacency(incident: Incident, kind: str) -> dict[str, list[str]]:
     edges: dict[str, list[str]] = defaultdict(list)
-    for edge in ties(incident):
+    for edge in constraint_edges(incident):
         if edge.kind == kind:
             edges[edge.dependent].append(edge.needed)
             if kind != "order":

@@ -42,7 +42,7 @@ def is_link_down(failure: Failure) -> bool:
     return is_address(failure) and _LINK_DOWN.search(failure.reason or "") is not None
 
 
-def is_gone(failure: Failure) -> bool:
+def monitor_found_stopped(failure: Failure) -> bool:
     """Say whether a recurring monitor found the resource unexpectedly stopped."""
     return (
         failure.operation == "monitor"
@@ -63,7 +63,7 @@ def addresses(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
     return []
 
 
-def sharing(incident: Incident) -> dict[str, list[ConfiguredResource]]:
+def duplicate_addresses(incident: Incident) -> dict[str, list[ConfiguredResource]]:
     """Return the addresses that are configured for several resources, with these resources.
 
     Clones do not count: LVS has the same address on the loopback interface of each real server.
@@ -93,7 +93,7 @@ def _address_is_current(incident: Incident, resource: ConfiguredResource) -> boo
     return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
 
 
-def other_stopped(incident: Incident, failure: Failure) -> Event | None:
+def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None:
     """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
     failed_us = failure.time_us
     if failed_us is None:

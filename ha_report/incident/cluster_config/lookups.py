@@ -175,14 +175,16 @@ def primitives_in(incident: Incident, name: str) -> list[str]:
     ]
 
 
-def levels_of(incident: Incident, name: str) -> list[ConfiguredResource]:
+def resource_and_parents(incident: Incident, name: str) -> list[ConfiguredResource]:
     """Return a resource and the groups and clones that hold it, the nearest first."""
     return [level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None]
 
 
 def _meta_of(incident: Incident, name: str, attribute: str) -> str:
     """Return a meta attribute of a resource; a group or clone sets it for members without one."""
-    return next((level.meta[attribute] for level in levels_of(incident, name) if attribute in level.meta), "")
+    return next(
+        (level.meta[attribute] for level in resource_and_parents(incident, name) if attribute in level.meta), ""
+    )
 
 
 def is_disabled(incident: Incident, name: str) -> bool:
@@ -196,11 +198,11 @@ def is_promotable(incident: Incident, name: str) -> bool:
         level.kind == "master"
         or level.meta.get("promotable", "").lower() in TRUE
         or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
-        for level in levels_of(incident, name)
+        for level in resource_and_parents(incident, name)
     )
 
 
-def serves(incident: Incident, resource: str) -> bool:
+def is_user_service(incident: Incident, resource: str) -> bool:
     """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
     agent = agent_of(incident, resource)
     if agent is None:

@@ -63,7 +63,7 @@ def service_names(incident: Incident, resource: str, agent: str | None) -> froze
 
 
 @lru_cache(maxsize=1024)
-def is_one_of(program: str, names: frozenset[str]) -> bool:
+def matches_program_name(program: str, names: frozenset[str]) -> bool:
     """Say whether `program` is one of `names`, allowing a "d" or another suffix: ntpd, redis-server, postfix/smtpd."""
     stem = re.split(r"[-_/@.\d]", program)[0]
     return not names.isdisjoint((program, stem, stem.removesuffix("d")))

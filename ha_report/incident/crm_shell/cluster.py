@@ -9,8 +9,16 @@ from itertools import pairwise, takewhile
 from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.crm_shell.resources import Known, Renderer, settings, values
-from ha_report.incident.crm_shell.words import NotInWords, childless, described, identifier, only, value, word
+from ha_report.incident.crm_shell.resources import CibReferences, Renderer, settings, values
+from ha_report.incident.crm_shell.words import (
+    NotExpressible,
+    description_lines,
+    identifier,
+    require_no_children,
+    require_only,
+    value,
+    word,
+)
 
 SETS_OF_ALERT = {"meta_attributes": "meta", "instance_attributes": "attributes"}
 SELECTED = {"select_nodes": "nodes", "select_fencing": "fencing", "select_resources": "resources"}
@@ -41,65 +49,65 @@ SHORTCUTS = {
 def settings_of(keyword: str) -> Renderer:
     """Return a renderer for a set of properties or defaults, with a line for each value."""
 
-    def lines(element: Element, known: Known) -> list[str]:
-        only(element, "id")
+    def lines(element: Element, known: CibReferences) -> list[str]:
+        require_only(element, "id")
         return [f"{keyword} {word(element.get('id'))}:", *values(element, known)]
 
     return lines
 
 
-def tag(element: Element, _known: Known) -> list[str]:
+def tag(element: Element, _known: CibReferences) -> list[str]:
     """Return a tag with its objects."""
-    only(element, "id")
+    require_only(element, "id")
     return [" ".join(["tag", word(element.get("id")), *_names(element, "obj_ref")])]
 
 
 def _names(element: Element, tag_of_name: str) -> list[str]:
     """Return the names that an element lists; crmsh cannot express an empty list."""
     for child in element:
-        only(child, "id")
-        childless(child)
+        require_only(child, "id")
+        require_no_children(child)
         if child.tag != tag_of_name:
-            raise NotInWords(child.tag)
+            raise NotExpressible(child.tag)
     names = [word(child.get("id")) for child in element]
     if not names or not all(name[0].isalpha() or name[0] == "_" for name in names):
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     return names
 
 
-def topology(element: Element, known: Known) -> list[str]:
+def topology(element: Element, known: CibReferences) -> list[str]:
     """Return the devices of each level for each target, or once if they are the same for all nodes."""
-    only(element)
+    require_only(element)
     levels: dict[str, list[tuple[int, str]]] = {}
     for child in element:
         levels.setdefault(_target(child), []).append(_level(child))
     found = {target: " ".join(_in_sequence(levels, target)) for target in levels}
     if len(set(found.values())) == 1 and len(found) == len(known.nodes):
         if set(found) != {f"{node}:" for node in known.nodes}:  # then it reads other targets than it wrote
-            raise NotInWords(element.tag)
+            raise NotExpressible(element.tag)
         return [f"fencing_topology {found.popitem()[1]}"]
     return ["fencing_topology", *(f"{target} {devices}" for target, devices in found.items())]
 
 
 def _target(element: Element) -> str:
     if element.tag != "fencing-level":
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     target, pattern, attribute = (element.get(f"target{what}") for what in ("", "-pattern", "-attribute"))
     if target is not None:
-        only(element, "id", "index", "devices", "target")
+        require_only(element, "id", "index", "devices", "target")
         return f"{word(target)}:"
     if pattern is not None:
-        only(element, "id", "index", "devices", "target-pattern")
+        require_only(element, "id", "index", "devices", "target-pattern")
         return f"pattern:{word(pattern)}"
-    only(element, "id", "index", "devices", "target-attribute", "target-value")
+    require_only(element, "id", "index", "devices", "target-attribute", "target-value")
     return f"attr:{word(attribute)}={word(element.get('target-value'))}"
 
 
 def _level(element: Element) -> tuple[int, str]:
-    childless(element)
+    require_no_children(element)
     index = element.get("index", "")
     if not re.fullmatch("[1-9]", index):  # Pacemaker knows no others
-        raise NotInWords(index)
+        raise NotExpressible(index)
     return int(index), word(element.get("devices"))
 
 
@@ -107,10 +115,10 @@ def _in_sequence(levels: dict[str, list[tuple[int, str]]], target: str) -> list[
     """Return the devices of the levels 1, 2 and so on; crmsh does not print the numbers."""
     ordered = sorted(levels[target])
     if sorted(levels[target], key=_devices) != sorted(ordered, key=_devices):  # the same ones twice, the later first
-        raise NotInWords(target)
+        raise NotExpressible(target)
     before = _earlier_level_count(levels, target) if target.startswith("attr:") else 0
     if [index - before for index, _ in ordered] != list(range(1, len(ordered) + 1)):
-        raise NotInWords(target)
+        raise NotExpressible(target)
     return [devices for _, devices in ordered]
 
 
@@ -125,22 +133,22 @@ def _earlier_level_count(levels: dict[str, list[tuple[int, str]]], target: str) 
     return sum(len(levels[other]) for other in earlier if other.partition("=")[0] == attribute)
 
 
-def role(element: Element, _known: Known) -> list[str]:
+def role(element: Element, _known: CibReferences) -> list[str]:
     """Return the permissions of a role; before Pacemaker 1.1.12 a user could have permissions, too."""
-    only(element, "id", "description")
+    require_only(element, "id", "description")
     if not len(element) and "description" not in element.attrib:
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     keyword = "role" if element.tag == "acl_role" else "user"
-    return [f"{keyword} {word(element.get('id'))}", *described(element), *map(_permission, element)]
+    return [f"{keyword} {word(element.get('id'))}", *description_lines(element), *map(_permission, element)]
 
 
 def _permission(element: Element) -> str:
-    childless(element)
+    require_no_children(element)
     if element.tag in OLD_ACL:
         return _old_permission(element)
     if element.tag != "acl_permission":
-        raise NotInWords(element.tag)
-    only(element, "id", "kind", "xpath", *ACL_WORDS)
+        raise NotExpressible(element.tag)
+    require_only(element, "id", "kind", "xpath", *ACL_WORDS)
     path = element.get("xpath")
     conditions = [f"{sign}{value(element.attrib[name])}" for name, sign in ACL_WORDS.items() if name in element.attrib]
     return " ".join([word(element.get("kind")), *conditions, *([] if path is None else [_xpath(path)])])
@@ -148,9 +156,9 @@ def _permission(element: Element) -> str:
 
 def _old_permission(element: Element) -> str:
     if element.tag == "role_ref":
-        only(element, "id")
+        require_only(element, "id")
         return f"role:{word(element.get('id'))}"
-    only(element, "id", "xpath", *OLD_ACL_WORDS)
+    require_only(element, "id", "xpath", *OLD_ACL_WORDS)
     path = element.get("xpath")
     conditions = [f"{name}:{word(element.attrib[name])}" for name in OLD_ACL_WORDS if name in element.attrib]
     return " ".join([element.tag, *([] if path is None else [_xpath(path)]), *conditions])
@@ -164,20 +172,20 @@ def _xpath(path: str) -> str:
     return f"xpath:{value(path)}"
 
 
-def target(element: Element, _known: Known) -> list[str]:
+def target(element: Element, _known: CibReferences) -> list[str]:
     """Return the roles of a user or a group of users."""
-    only(element, "id")
+    require_only(element, "id")
     return [f"{element.tag} {identifier(element.get('id'))}", *_names(element, "role")]
 
 
-def alert(element: Element, known: Known) -> list[str]:
+def alert(element: Element, known: CibReferences) -> list[str]:
     """Return an alert agent with its recipients."""
-    only(element, "id", "path", "description")
+    require_only(element, "id", "path", "description")
     path = element.get("path")
     if not path:
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     _require_default_recipient_ids(element)
-    head = [f"alert {word(element.get('id'))} {value(path)}", *described(element)]
+    head = [f"alert {word(element.get('id'))} {value(path)}", *description_lines(element)]
     braces = _braces(element)
     return [*head, *(_part(child, braces, known) for child in element)]
 
@@ -189,18 +197,18 @@ def _braces(element: Element) -> tuple[str, ...]:
         return "{", "}"
     for before, after in pairwise(element):
         if before.tag == "recipient" and len(before) and after.tag == "select":
-            raise NotInWords(after.tag)  # crmsh would read it as a setting of the recipient
+            raise NotExpressible(after.tag)  # crmsh would read it as a setting of the recipient
     return ()
 
 
 def _require_default_recipient_ids(element: Element) -> None:
-    """Raise NotInWords if recipients do not have the ids that crmsh gives them."""
+    """Raise NotExpressible if recipients do not have the ids that crmsh gives them."""
     ids = [child.get("id") for child in element.iterfind("recipient")]
     if ids != [f"{element.get('id')}-recipient-{number}" for number in range(1, len(ids) + 1)]:
-        raise NotInWords(str(ids))
+        raise NotExpressible(str(ids))
 
 
-def _part(element: Element, braces: tuple[str, ...], known: Known) -> str:
+def _part(element: Element, braces: tuple[str, ...], known: CibReferences) -> str:
     if element.tag == "recipient":
         return " ".join(["to", *braces[:1], *_recipient(element, known), *braces[1:]])
     if element.tag == "select":
@@ -208,39 +216,39 @@ def _part(element: Element, braces: tuple[str, ...], known: Known) -> str:
     return settings(element, SETS_OF_ALERT, known)
 
 
-def _recipient(element: Element, known: Known) -> Iterator[str]:
-    only(element, "id", "value")
+def _recipient(element: Element, known: CibReferences) -> Iterator[str]:
+    require_only(element, "id", "value")
     found = element.get("value")
     if found is None or found in ("{", "}"):
-        raise NotInWords(found)
+        raise NotExpressible(found)
     yield value(found)
     yield from (settings(child, SETS_OF_ALERT, known) for child in element)
 
 
 def _selected(element: Element) -> Iterator[str]:
-    only(element)
+    require_only(element)
     if not len(element):
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     for child in element:
-        only(child)
+        require_only(child)
         if child.tag == "select_attributes":
             yield " ".join(["attributes", "{", *map(_attribute, child), "}"])
         elif child.tag in SELECTED:
-            childless(child)
+            require_no_children(child)
             yield SELECTED[child.tag]
         else:
-            raise NotInWords(child.tag)
+            raise NotExpressible(child.tag)
 
 
 def _attribute(element: Element) -> str:
-    only(element, "id", "name")
-    childless(element)
+    require_only(element, "id", "name")
+    require_no_children(element)
     if element.tag != "attribute":
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
     return word(element.get("name"))
 
 
-RENDERERS: dict[str, Callable[[Element, Known], list[str]]] = {
+RENDERERS: dict[str, Callable[[Element, CibReferences], list[str]]] = {
     "tag": tag,
     "fencing-topology": topology,
     "acl_role": role,

@@ -6,7 +6,15 @@ Sources: https://crmsh.github.io/man/#topics.Syntax.RuleExpressions, and what cr
 from collections.abc import Set as AbstractSet
 from xml.etree.ElementTree import Element
 
-from ha_report.incident.crm_shell.words import NotInWords, childless, only, pair, pairs, score, word
+from ha_report.incident.crm_shell.words import (
+    NotExpressible,
+    pair,
+    pairs,
+    require_no_children,
+    require_only,
+    score,
+    word,
+)
 
 # Parts of a date that crmsh reads; Pacemaker knows more.
 DATE_WORDS = frozenset("hours monthdays weekdays yearsdays months weeks years weekyears moon".split())
@@ -19,14 +27,14 @@ RULE = ("id", "id-ref", "role", *WEIGHTS, "boolean-op")
 
 def rule(element: Element, referenced: AbstractSet[str]) -> str:
     """Return a rule, with its id if another element refers to it."""
-    only(element, *RULE)
+    require_only(element, *RULE)
     if "id-ref" in element.attrib:
-        only(element, "id-ref")
-        childless(element)
+        require_only(element, "id-ref")
+        require_no_children(element)
         return f"rule $id-ref={word(element.get('id-ref'))}"
     operator = element.get("boolean-op", "and")
     if operator not in (("and", "or") if len(element) > 1 else ("and",)) or not len(element):
-        raise NotInWords(operator)
+        raise NotExpressible(operator)
     expressions = f" {operator} ".join(map(_expression, element))
     return " ".join(["rule", *_options(element, referenced), expressions])
 
@@ -47,7 +55,7 @@ def weight(element: Element) -> str:
     if attribute is None:
         return score(element.get("score"))
     if "score" in element.attrib:
-        raise NotInWords(attribute)
+        raise NotExpressible(attribute)
     return f"{word(attribute)}:"
 
 
@@ -56,18 +64,18 @@ def _expression(element: Element) -> str:
         return _comparison(element)
     if element.tag == "date_expression":
         return f"date {_date(element)}"
-    raise NotInWords(element.tag)
+    raise NotExpressible(element.tag)
 
 
 def _comparison(element: Element) -> str:
-    childless(element)
-    only(element, "id", "attribute", "operation", "value", "type", "value-source")
+    require_no_children(element)
+    require_only(element, "id", "attribute", "operation", "value", "type", "value-source")
     attribute, operation = word(element.get("attribute")), element.get("operation")
     if operation in ("defined", "not_defined"):
-        only(element, "id", "attribute", "operation")
+        require_only(element, "id", "attribute", "operation")
         return f"{operation} {attribute}"
     if operation not in COMPARISONS or attribute in ("date", "defined", "not_defined") or "=" in attribute:
-        raise NotInWords(operation)
+        raise NotExpressible(operation)
     return f"{attribute} {_type(element)}{operation} {_value(element)}"
 
 
@@ -75,7 +83,7 @@ def _type(element: Element) -> str:
     """Return the type of the comparison; "string" is the default and omitted."""
     found = element.get("type", "string")
     if found not in TYPES:
-        raise NotInWords(found)
+        raise NotExpressible(found)
     return "" if found == "string" else f"{found}:"
 
 
@@ -83,39 +91,39 @@ def _value(element: Element) -> str:
     """Return the value, which crmsh always writes without quotes."""
     found, source = word(element.get("value")), element.get("value-source")
     if "{" in found or source not in (None, *VALUE_SOURCES):
-        raise NotInWords(found)
+        raise NotExpressible(found)
     return found if source is None else f"{source}{{{found}}}"
 
 
 def _date(element: Element) -> str:
     operation = element.get("operation")
     if operation in ("gt", "lt"):
-        childless(element)
+        require_no_children(element)
         bound = "start" if operation == "gt" else "end"
-        only(element, "id", "operation", bound)
+        require_only(element, "id", "operation", bound)
         return f"{operation} {pair(bound, element.get(bound, '')).removeprefix(f'{bound}=')}"
-    only(element, "id", "operation", "start", "end")
+    require_only(element, "id", "operation", "start", "end")
     if operation == "date_spec":
         return " ".join(["spec", *_dates(element, "date_spec")])
     if operation == "in_range":
         return " ".join(["in", *_range(element)])
-    raise NotInWords(operation)
+    raise NotExpressible(operation)
 
 
 def _range(element: Element) -> list[str]:
     """Return the start of a date range, with its end or duration."""
     bounds = pairs(element, "id", "operation")
     if "start" not in element.attrib or ("end" in element.attrib) is bool(len(element)):
-        raise NotInWords("in_range")
+        raise NotExpressible("in_range")
     return [*bounds, *_dates(element, "duration")] if len(element) else bounds
 
 
 def _dates(element: Element, tag: str) -> list[str]:
     if [child.tag for child in element] != [tag]:
-        raise NotInWords(tag)
-    childless(element[0])
-    only(element[0], "id", *DATE_WORDS)
+        raise NotExpressible(tag)
+    require_no_children(element[0])
+    require_only(element[0], "id", *DATE_WORDS)
     found = pairs(element[0], "id")
     if not found:
-        raise NotInWords(tag)
+        raise NotExpressible(tag)
     return found

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
 from ha_report.incident.crm_shell import cluster, constraints, resources
-from ha_report.incident.crm_shell.resources import Known
-from ha_report.incident.crm_shell.words import GOES_ON, HOLDERS, RESOURCES, NotInWords, xml
+from ha_report.incident.crm_shell.resources import CibReferences
+from ha_report.incident.crm_shell.words import COLLECTIVE_RESOURCES, LINE_CONTINUATION, RESOURCES, NotExpressible, xml
 
 SECTIONS = ("nodes", "constraints", "tags", "acls", "alerts")
 # The keyword of a set, which depends on its section.
@@ -57,12 +57,12 @@ def in_one_line(element: Element) -> str | None:
     """Return the statement of one resource, constraint or the like; None if the syntax cannot express it."""
     renderer = RENDERERS.get(element.tag)
     try:
-        return None if renderer is None else " ".join(renderer(element, Known(frozenset(), frozenset(), ())))
-    except NotInWords:
+        return None if renderer is None else " ".join(renderer(element, CibReferences(frozenset(), frozenset(), ())))
+    except NotExpressible:
         return None
 
 
-def _references(configuration: Element) -> Known:
+def _references(configuration: Element) -> CibReferences:
     """Return ids, references and nodes; crmsh ignores references from a rule inside a rule."""
     ids, referenced = set(), set()
     for parent in configuration.iter():
@@ -71,7 +71,7 @@ def _references(configuration: Element) -> Known:
             if (parent.tag, child.tag) != ("rule", "rule"):
                 referenced.add(child.get("id-ref", ""))
     unames = tuple(name for element in configuration.iterfind("nodes/node") if (name := element.get("uname")))
-    return Known(frozenset(ids), frozenset(referenced), unames)
+    return CibReferences(frozenset(ids), frozenset(referenced), unames)
 
 
 def _sort_key(found: tuple[str, Element]) -> tuple[int, str]:
@@ -96,13 +96,13 @@ def _resources(section: Element) -> Iterator[tuple[str, Element]]:
     while pending:
         element = pending.pop()
         yield element.tag, element
-        if element.tag in HOLDERS:
+        if element.tag in COLLECTIVE_RESOURCES:
             pending.extend(child for child in element if child.tag in RESOURCES)
 
 
-def _statement(kind: str, element: Element, known: Known) -> str:
+def _statement(kind: str, element: Element, known: CibReferences) -> str:
     renderer = RENDERERS.get(kind)
     try:
-        return xml(element) if renderer is None else (GOES_ON + "\t").join(renderer(element, known))
-    except NotInWords:
+        return xml(element) if renderer is None else (LINE_CONTINUATION + "\t").join(renderer(element, known))
+    except NotExpressible:
         return xml(element)

@@ -4,7 +4,7 @@ r"""Quotes and validates the tokens of the crm shell's syntax, and writes XML fo
 
 crmsh (observed: 4.4) reads back each statement that it is about to print.  Where that would not give the same
 configuration, it prints the element itself, so nothing is lost: `xml <rsc_order ... score="0" .../>`.  Here the
-exception NotInWords marks such an element.
+exception NotExpressible marks such an element.
 """
 
 import re
@@ -13,9 +13,9 @@ from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
 
-GOES_ON = " \\\n"
-HOLDERS = ("group", "clone", "master", "bundle")
-RESOURCES = ("primitive", *HOLDERS)
+LINE_CONTINUATION = " \\\n"
+COLLECTIVE_RESOURCES = ("group", "clone", "master", "bundle")
+RESOURCES = ("primitive", *COLLECTIVE_RESOURCES)
 SCORES = {"INFINITY": "inf", "+INFINITY": "+inf", "-INFINITY": "-inf"}
 # Attributes with their default values: crmsh omits them, also from XML.
 DEFAULTS = {
@@ -36,7 +36,7 @@ _AS_CIBADMIN = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", o
 _ENTITIES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})
 
 
-class NotInWords(Exception):
+class NotExpressible(Exception):
     """The crm shell's syntax cannot express an element."""
 
 
@@ -52,14 +52,14 @@ def word(text: str | None) -> str:
     """Return a text that needs no quotes, such as an id."""
     shown = printable(text or "")
     if not (shown.isascii() and _WORD.fullmatch(shown)):
-        raise NotInWords(text)
+        raise NotExpressible(text)
     return shown
 
 
 def identifier(text: str | None) -> str:
     """Return a name that crmsh cannot take for a keyword or option."""
     if text is None or not _IDENTIFIER.fullmatch(text):
-        raise NotInWords(text)
+        raise NotExpressible(text)
     return text
 
 
@@ -67,7 +67,7 @@ def before_colon(text: str | None) -> str:
     """Return a word before a colon, which must not contain another."""
     shown = word(text)
     if ":" in shown:
-        raise NotInWords(text)
+        raise NotExpressible(text)
     return shown
 
 
@@ -77,14 +77,14 @@ def value(text: str) -> str:
         return text
     shown = printable(text)
     if _MISREAD.search(shown):
-        raise NotInWords(text)
+        raise NotExpressible(text)
     return '"' + shown.replace('"', r"\"") + '"'
 
 
 def pair(name: str, text: str) -> str:
     """Return `name=value`."""
     if not (name.isascii() and _NAME.fullmatch(name)):
-        raise NotInWords(name)
+        raise NotExpressible(name)
     return f"{name}={value(text)}"
 
 
@@ -96,30 +96,30 @@ def pairs(element: Element, *excluded: str) -> list[str]:
 def score(text: str | None) -> str:
     """Return a score with its colon."""
     if text is None or not _SCORE.fullmatch(text):
-        raise NotInWords(text)
+        raise NotExpressible(text)
     return f"{SCORES.get(text, text)}:"
 
 
-def only(element: Element, *known: str) -> None:
-    """Raise NotInWords if an element has other attributes than `known`."""
+def require_only(element: Element, *known: str) -> None:
+    """Raise NotExpressible if an element has other attributes than `known`."""
     if not element.attrib.keys() <= set(known):
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
 
 
-def childless(element: Element) -> None:
-    """Raise NotInWords if an element has children."""
+def require_no_children(element: Element) -> None:
+    """Raise NotExpressible if an element has children."""
     if len(element):
-        raise NotInWords(element.tag)
+        raise NotExpressible(element.tag)
 
 
 def children(element: Element) -> list[Element]:
     """Return an element's children, the members of a group or clone last, as crmsh prints them."""
-    if element.tag in HOLDERS:
+    if element.tag in COLLECTIVE_RESOURCES:
         return sorted(element, key=lambda child: child.tag in RESOURCES)
     return list(element)
 
 
-def described(element: Element) -> list[str]:
+def description_lines(element: Element) -> list[str]:
     """Return the line of the description, if there is one."""
     text = element.get("description")
     return [] if text is None else [pair("description", text)]
@@ -127,7 +127,7 @@ def described(element: Element) -> list[str]:
 
 def xml(element: Element) -> str:
     """Return the statement that contains an element as XML."""
-    return "xml " + GOES_ON.join(_xml_lines(element))
+    return "xml " + LINE_CONTINUATION.join(_xml_lines(element))
 
 
 def _xml_lines(element: Element) -> Iterator[str]:

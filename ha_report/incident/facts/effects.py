@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from ha_report.incident.cluster_config.constraint_graph import tied_to, ties
+from ha_report.incident.cluster_config.constraint_graph import constraint_edges, linked_resources
 from ha_report.incident.event_lookups import TimeIndex
 from ha_report.incident.facts.all_facts import during, facts_of, following, of_resource
 from ha_report.incident.facts.model import Fact, FactKind, order_of
@@ -13,7 +13,7 @@ from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
-from ha_report.incident.tolerances import CLOCKS, FENCING_DEVICE, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
+from ha_report.incident.tolerances import CLOCK_SKEW, FENCING_DEVICE, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
 
 OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
 TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
@@ -41,7 +41,7 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
     if fact.kind is FactKind.ABSENT:
         return True
     nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
-    span = (fact.end.earliest_us or fact.end.latest_us) - CLOCKS, fact.end.latest_us + CLOCKS
+    span = (fact.end.earliest_us or fact.end.latest_us) - CLOCK_SKEW, fact.end.latest_us + CLOCK_SKEW
     gone = during(incident, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
         each.node in nodes and (order_of(each) >= span[0] or each.span[1] > span[1] + NEW_MEMBERSHIP) for each in gone
@@ -69,7 +69,7 @@ def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
         yield from _of_waiting(incident, outage)
     if outage.how != PeriodCause.FAILURE.value:
         return
-    needed = outage.resource if ties(incident) else None
+    needed = outage.resource if constraint_edges(incident) else None
     if dependents := _dependent_outages(incident).get(needed):
         yield from dependents.touching(*outage.span)
 
@@ -90,7 +90,7 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
     for outage in facts_of(incident, *OUTAGES):
         if outage.follows is not None or outage.how not in _BY_SCHEDULER:
             continue
-        if ties(incident):
+        if constraint_edges(incident):
             for needed in _needed_by(incident, outage.resource or ""):
                 found.setdefault(needed, []).append(outage)
         elif outage.how == PeriodCause.DEPENDENCY.value:
@@ -102,7 +102,7 @@ def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
     yield from following(incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
     yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
-        stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCKS)
+        stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         requested = (each for each in stopped if each.node == absence.node and each.how == PeriodCause.REQUEST.value)
         yield from {outage.resource: outage for outage in requested}.values()
 
@@ -138,7 +138,7 @@ def _of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
 
 
 def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
-    return (fact for fact in during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCKS)
+    return (fact for fact in during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
 
 
 def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
@@ -164,7 +164,9 @@ def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
 
 @per_incident
 def _needed_by(incident: Incident, resource: str) -> frozenset[str]:
-    return frozenset((*tied_to(incident, "order", resource), *tied_to(incident, "colocation", resource)))
+    return frozenset(
+        (*linked_resources(incident, "order", resource), *linked_resources(incident, "colocation", resource))
+    )
 
 
 @per_incident

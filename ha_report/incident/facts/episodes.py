@@ -19,7 +19,7 @@ from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     FENCING_RETRIES,
     LINK_PINGS,
     LONGEST_TOKEN,
@@ -84,7 +84,7 @@ def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
 @per_incident
 def _by_time(incident: Incident) -> TimeIndex[Episode]:
     def span_of(episode: Episode) -> tuple[int, int]:
-        return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCKS, episode.fact.span[1]
+        return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCK_SKEW, episode.fact.span[1]
 
     return TimeIndex(episodes(incident).values(), span_of)
 

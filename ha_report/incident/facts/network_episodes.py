@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import name_of, node_names
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCKS, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
+from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCK_SKEW, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
 
 _OF_CONTACT = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 
@@ -41,13 +41,13 @@ def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
 def is_part_of_departure(incident: Incident, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
     went_down = link.span[0], link.time_us or 0
-    splits = during(incident, (went_down[0], went_down[1] + CLOCKS), FactKind.SPLIT)
+    splits = during(incident, (went_down[0], went_down[1] + CLOCK_SKEW), FactKind.SPLIT)
     if any(link.span[1] >= (split.time_us or 0) for split in splits):
         return True
     ends = {link.node, *link.others}
     has_unknown_end = not link.others or name_of(link.others[0]) is None
     return any(
-        (has_unknown_end or episode.node in ends) and link.span[1] >= episode.departure.time_us - CLOCKS
+        (has_unknown_end or episode.node in ends) and link.span[1] >= episode.departure.time_us - CLOCK_SKEW
         for episode in episodes_during(incident, went_down)
     )
 

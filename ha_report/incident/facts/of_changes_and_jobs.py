@@ -1,7 +1,7 @@
 """Facts on what people and jobs did."""
 
 from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import BOOT, OF_CONFIGURATION, TICKET, Change
+from ha_report.incident.changes.model import BOOT, CONFIGURATION_KINDS, TICKET, Change
 from ha_report.incident.facts.model import Fact, FactKind, numbered
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.time_bounds import at, within
@@ -25,7 +25,7 @@ def changes(incident: Incident) -> list[Fact]:
 
 
 def _changed(change: Change) -> Fact:
-    is_between = change.since_us is not None and change.kind in (*OF_CONFIGURATION, TICKET)
+    is_between = change.since_us is not None and change.kind in (*CONFIGURATION_KINDS, TICKET)
     time = within(change.since_us, change.time_us) if is_between else at(change.time_us)
     resource = change.resources[0] if len(change.resources) == 1 else None
     return Fact(

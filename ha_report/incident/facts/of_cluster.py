@@ -18,7 +18,7 @@ from ha_report.incident.nodes.membership_changes import label_of, node_names, ti
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
-from ha_report.incident.tolerances import CLOCKS, LINK_PINGS, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
+from ha_report.incident.tolerances import CLOCK_SKEW, LINK_PINGS, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
@@ -81,7 +81,7 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
 def _noticed(incident: Incident, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
     timeout = token_timeout(incident, event.writer)
-    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCKS if timeout else LINK_PINGS
+    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_PINGS
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 
@@ -238,7 +238,7 @@ def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Itera
         is_gone_first = halt and (on.end is None or (halt.latest_us or 0) < (on.end.latest_us or END_OF_TIME))
         end = halt if is_gone_first else on.end
         if (
-            end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCKS
+            end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCK_SKEW
         ):  # not only while a membership formed
             yield Fact(FactKind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
 
@@ -257,8 +257,10 @@ def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
 
 def _absence_before(incident: Incident, fact: Fact) -> str | None:
     """Return the id of the absence that had begun last when quorum was lost, and still lasted."""
-    time_us = (fact.time_us or END_OF_TIME) + CLOCKS
-    during = (each for each in reversed(absent(incident)) if (each.time_us or 0) <= time_us <= each.span[1] + CLOCKS)
+    time_us = (fact.time_us or END_OF_TIME) + CLOCK_SKEW
+    during = (
+        each for each in reversed(absent(incident)) if (each.time_us or 0) <= time_us <= each.span[1] + CLOCK_SKEW
+    )
     return next((each.id for each in during), None)
 
 

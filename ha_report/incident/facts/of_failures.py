@@ -11,14 +11,14 @@ from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.mode_switches import SwitchObservation, TimeOn, seen, times_on
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.remaining_effects import is_forgotten
+from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, FailCount, OcfRc, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLOCKS, ONE_MOMENT, ROUNDING
+from ha_report.incident.tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
 Place = tuple[str, str]  # resource and node
@@ -60,7 +60,7 @@ def _failed(failure: Failure) -> Fact:
 def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
     """Return the failure of a resource on a node that happened last up to a time."""
     runs = _runs_at(incident, resource, node)
-    place = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCKS, key=lambda run: run[0])
+    place = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCK_SKEW, key=lambda run: run[0])
     return failed_facts(incident)[runs[place - 1][1]] if place else None
 
 
@@ -81,7 +81,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
     found = []
     for (resource, node), own in grouped(events, _cleaned_place).items():
         for first, *_ in in_runs(own, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT):
-            failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCKS)
+            failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
             time = at(first.time_us)
             found.append(
                 Fact(
@@ -135,7 +135,7 @@ def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) ->
     place = bisect_left(ends, time_us or END_OF_TIME, key=lambda reading: reading.time.latest_us or END_OF_TIME)
     if place < len(ends):
         return within(max(ends[place].time.earliest_us or 0, time_us or 0) or None, ends[place].time.latest_us)
-    return within(time_us, incident.window_us[1]) if is_forgotten(incident, failure) else None
+    return within(time_us, incident.window_us[1]) if is_cleaned_up(incident, failure) else None
 
 
 @per_incident
@@ -238,7 +238,7 @@ def _times_banned(incident: Incident, resource: str, node: str, counts: list[Fai
     readings += _erasures(incident, resource, failed_on)
     readings += _later_starts(incident, resource, node)
     own = failures_at(incident, resource, failed_on)
-    if own and all(is_forgotten(incident, failure) for failure in own):
+    if own and all(is_cleaned_up(incident, failure) for failure in own):
         readings.append(seen(incident.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
 

@@ -4,7 +4,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 
-from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
+from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.facts.of_cluster import without_quorum
@@ -14,7 +14,7 @@ from ha_report.incident.facts.of_runs import BoundedRun, done_us, killed_starts,
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
-from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, all_gaps_of
+from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, whereabouts
 from ha_report.incident.history.model import PeriodCause
@@ -101,7 +101,7 @@ def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
 
 def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
     """Yield the outages whose end no log has: only a later status shows the service running again."""
-    is_single = name not in multi_node_resources(incident) and serves(incident, name)
+    is_single = name not in multi_node_resources(incident) and is_user_service(incident, name)
     for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ()) if is_single else ()):
         begin, stop, found_us = before.fact.end, before.after, after.fact.time_us or 0
         if after.first.is_exact or not (
@@ -147,7 +147,7 @@ class _Runs:
         """Return the run that began at a time."""
         return None if time_us is None else self._beginning.get(time_us)
 
-    def has_none_between(self, gap: Gap, following: Gap) -> bool:
+    def has_none_between(self, gap: Downtime, following: Downtime) -> bool:
         """Say whether a gap goes on as another, as when the resource is disabled or enabled while it is down."""
         return gap.end_us == following.begin_us and following.begin_us not in self._beginning
 
@@ -170,7 +170,7 @@ def _end_us(run: BoundedRun) -> int:
     return (run.after.begin_us if run.after else None) or END_OF_TIME
 
 
-def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fact:
+def _of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following, ended = (
         runs.begun_at(gap.end_us),
@@ -191,7 +191,7 @@ def _of_gap(incident: Incident, gap: Gap, runs: _Runs, *, continues: bool) -> Fa
     return _after_failed_start(incident, fact) if gap.cause == PeriodCause.FAILURE else fact
 
 
-def _first_stopped_us(incident: Incident, gap: Gap) -> int | None:
+def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
     """Return by when a resource was down of which no run is known before a gap."""
     places = {} if gap.ran_before else history_of(incident).periods[gap.resource]
     first = (period for periods in places.values() for period in periods if period.begin_us == gap.begin_us)
@@ -371,7 +371,7 @@ def ran_twice(incident: Incident) -> list[Fact]:
     """Return when a service that is no clone surely ran on two nodes at once."""
     found: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
-        if name not in multi_node_resources(incident) and serves(incident, name):
+        if name not in multi_node_resources(incident) and is_user_service(incident, name):
             found += _overlaps(runs)
     return numbered(found)
 

@@ -23,7 +23,7 @@ from ha_report.incident.nodes.partitions import Partition, departures_of_absent,
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     FENCING_PENDING,
     LONGEST_TOKEN,
     LOSS_REPORTED,
@@ -127,7 +127,10 @@ def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | 
     """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed."""
     own = absences_of(incident, node) if node else []
     place = bisect_right(own, time_us, key=_end_us)
-    if place < len(own) and (first_of(own[place].begin.earliest_us, own[place].noticed_us) or 0) - CLOCKS <= time_us:
+    if (
+        place < len(own)
+        and (first_of(own[place].begin.earliest_us, own[place].noticed_us) or 0) - CLOCK_SKEW <= time_us
+    ):
         return own[place]
     return None
 
@@ -295,7 +298,7 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
     has_last_words = logged_by(incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
-    slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCKS  # a closed connection shows at once
+    slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCK_SKEW  # a closed connection shows at once
     return has_log and not has_last_words and (_alive_us(absence) or 0) <= silent_us + slack_us
 
 

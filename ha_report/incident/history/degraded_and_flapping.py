@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.constraint_graph import constraints, holder_names
+from ha_report.incident.cluster_config.constraint_graph import constraints, name_and_parent_names
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
     FALSE,
+    is_user_service,
     multi_node_resources,
     parents_of,
     properties_of,
-    serves,
     states_of,
 )
 from ha_report.incident.event_lookups import failed_by_resource
@@ -47,7 +47,7 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
     found: dict[str, Degraded] = {}
     for name in sorted(multi_node_resources(incident)):
         running = len(whereabouts(incident, name).running)
-        if running and serves(incident, name) and history_of(incident).unwanted_now(name) is None:
+        if running and is_user_service(incident, name) and history_of(incident).unwanted_now(name) is None:
             clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
             most = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
             wanted = running + len(list(_missing_on(incident, name)))
@@ -81,13 +81,15 @@ def _may_run_everywhere(incident: Incident, name: str) -> bool:
         return not is_bundled and any(not row.runs for row in rows)
     if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
         return False
-    names = holder_names(incident, name)
+    names = name_and_parent_names(incident, name)
     return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
 
 
 def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
     """Return the resources that run now, but have failed at short intervals up to the end of the files."""
-    found = (_flapping(incident, name) for name in sorted(history_of(incident).periods) if serves(incident, name))
+    found = (
+        _flapping(incident, name) for name in sorted(history_of(incident).periods) if is_user_service(incident, name)
+    )
     return tuple(flapping for flapping in found if flapping and whereabouts(incident, flapping.name).runs)
 
 

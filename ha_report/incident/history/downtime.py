@@ -4,13 +4,13 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
+from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.model import PeriodCause, ResourcePeriod, Span, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import Stay, placement, stays_of
+from ha_report.incident.history.run_intervals import RunInterval, placement, run_intervals_of
 from ha_report.incident.history.unobserved_runs import is_witnessed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
@@ -20,7 +20,7 @@ from ha_report.times import utc
 DOWN, UNSURE = "down", "unsure"
 
 
-class Gap(NamedTuple):
+class Downtime(NamedTuple):
     """A time that a resource ran nowhere."""
 
     resource: str
@@ -43,7 +43,7 @@ class Gap(NamedTuple):
 
 
 @per_incident
-def downtime(incident: Incident) -> tuple[Gap, ...]:
+def downtime(incident: Incident) -> tuple[Downtime, ...]:
     """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
     many = multi_node_resources(incident)
     found = [
@@ -55,15 +55,15 @@ def downtime(incident: Incident) -> tuple[Gap, ...]:
         and gap.begin_us != gap.end_us
         and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
-    return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(incident, gap.resource)[0].begin_us)))
+    return tuple(sorted(found, key=lambda gap: (gap.begin_us, run_intervals_of(incident, gap.resource)[0].begin_us)))
 
 
-def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Gap]:
+def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
     """Return the downtime that began in a time."""
     return _ends_and_begins(incident)[1].touching(begin_us, end_us)
 
 
-def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Gap]:
+def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
     stays = _ends_and_begins(incident)[0].touching(time_us - slack_us, time_us + slack_us)
     names = {stay.resource for stay in stays if stay.node == node and stay.begin_us < time_us}
@@ -71,18 +71,18 @@ def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us
 
 
 @per_incident
-def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[Stay], TimeIndex[Gap]]:
+def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
     stays = TimeIndex(placement(incident), lambda stay: (stay.end_us or END_OF_TIME, stay.end_us or END_OF_TIME))
     return stays, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
 
 
 @per_incident
-def gaps_of(incident: Incident, resource: str) -> list[Gap]:
+def gaps_of(incident: Incident, resource: str) -> list[Downtime]:
     """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
     return [gap for gap in all_gaps_of(incident, resource) if gap.begin_us != gap.end_us]
 
 
-def all_gaps_of(incident: Incident, resource: str) -> list[Gap]:
+def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
     """Return the gaps of a service, also those that a log in whole seconds gives no length."""
     return _gaps(incident).get(resource, [])
 
@@ -95,7 +95,7 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
     name = base_name(resource)
     if history_of(incident).unwanted_now(name) == REMOVED:
         return True
-    gaps, stays = gaps_of(incident, name), stays_of(incident, name)
+    gaps, stays = gaps_of(incident, name), run_intervals_of(incident, name)
     is_stopped_otherwise = (
         bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
     )
@@ -105,7 +105,7 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
 
 
 @per_incident
-def _gaps(incident: Incident) -> dict[str, list[Gap]]:
+def _gaps(incident: Incident) -> dict[str, list[Downtime]]:
     history = history_of(incident)
     return {
         name: [
@@ -114,16 +114,16 @@ def _gaps(incident: Incident) -> dict[str, list[Gap]]:
             for part in _parts(incident, gap, history.unwanted.get(name, ()))
         ]
         for name in history.periods
-        if serves(incident, name)
+        if is_user_service(incident, name)
     }
 
 
-def _of_resource(incident: Incident, name: str) -> Iterator[Gap]:
-    stays = stays_of(incident, name)
+def _of_resource(incident: Incident, name: str) -> Iterator[Downtime]:
+    stays = run_intervals_of(incident, name)
     first = _first_sign(incident, name, stays[0].begin_us if stays else END_OF_TIME)
     if first is not None:
         yield from _gap(incident, first, stays[0] if stays else None, ran_before=False)
-    latest: Stay | None = None  # the stay so far that ends last
+    latest: RunInterval | None = None  # the stay so far that ends last
     for stay in (*stays, None):
         after = latest.after if latest is not None and latest.has_exact_end else None
         if after is not None and (stay is None or _is_later(stay, after)):
@@ -132,7 +132,7 @@ def _of_resource(incident: Incident, name: str) -> Iterator[Gap]:
             latest = stay
 
 
-def _is_later(stay: Stay, after: ResourcePeriod) -> bool:
+def _is_later(stay: RunInterval, after: ResourcePeriod) -> bool:
     """Say whether a stay began after another had ended; a log in whole seconds gives a quick move one time."""
     is_stop_and_start = (after.operation, stay.first.operation) == ("stop", "start")
     return stay.begin_us > (after.begin_us or 0) or (stay.begin_us == after.begin_us and is_stop_and_start)
@@ -156,21 +156,23 @@ def _is_sign(period: ResourcePeriod, *, will_run: bool) -> bool:
     return period.operation == "stop" and period.state == State.STOPPED
 
 
-def _gap(incident: Incident, first: ResourcePeriod, stay: Stay | None, *, ran_before: bool) -> Iterator[Gap]:
+def _gap(
+    incident: Incident, first: ResourcePeriod, stay: RunInterval | None, *, ran_before: bool
+) -> Iterator[Downtime]:
     """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have run on."""
     name, begin_us = first.resource, first.begin_us or 0
     if stay is None:
         is_down = is_down_now(incident, name)
         if is_down is not False:
-            yield Gap(name, begin_us, None, None, DOWN if is_down else UNSURE, first.cause, ran_before)
+            yield Downtime(name, begin_us, None, None, DOWN if is_down else UNSURE, first.cause, ran_before)
         return
     has_run_on = first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
     if stay.first.is_exact and not (has_run_on and stay.first.operation == "monitor"):
         kind = DOWN if is_witnessed(incident, name, begin_us, stay.begin_us) else UNSURE
-        yield Gap(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
+        yield Downtime(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
 
 
-def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
+def _parts(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Iterator[Downtime]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
     The moment that it takes to start a resource that was enabled again belongs to the stop on request, unless a start failed.

@@ -8,7 +8,7 @@ from ha_report.incident.cluster_config.lookups import (
     FALSE,
     configurations,
     known_nodes,
-    levels_of,
+    resource_and_parents,
     states_of,
 )
 from ha_report.incident.history.disabled_periods import REMOVED
@@ -24,7 +24,7 @@ from ha_report.incident.tolerances import ONE_GATHERING
 _DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 
 
-class Whereabouts(NamedTuple):
+class ResourceLocation(NamedTuple):
     """Where a resource runs at the end of the files."""
 
     running: tuple[str, ...]  # nodes on which it is known to run
@@ -42,7 +42,7 @@ class Whereabouts(NamedTuple):
 
 
 @per_incident
-def whereabouts(incident: Incident, resource: str) -> Whereabouts:
+def whereabouts(incident: Incident, resource: str) -> ResourceLocation:
     """Return where a resource, whatever its instance number, runs, may run, and is known not to run."""
     last = history_of(incident).last(base_name(resource))
     running, possibly, stopped = (
@@ -51,7 +51,7 @@ def whereabouts(incident: Incident, resource: str) -> Whereabouts:
     )
     known = [*running, *possibly, *stopped]
     nodes = () if ANY_NODE in stopped else dict.fromkeys([*cluster_nodes(incident), *last])
-    return Whereabouts(
+    return ResourceLocation(
         running=tuple(filter(None, running)),
         possibly=tuple(filter(None, possibly)),
         stopped=tuple(filter(None, stopped)),
@@ -166,10 +166,10 @@ def is_stopped_on_all_nodes(incident: Incident) -> bool:
     return are_stopped and len(absences) > 1 and not any(view.is_of_member for view in last_views(incident))
 
 
-def is_left_alone(incident: Incident, resource: str) -> bool:
+def is_disabled_or_unmanaged(incident: Incident, resource: str) -> bool:
     """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
     return (
         history_of(incident).unwanted_now(resource) is not None
         or any(state.managed is False for state in states_of(incident, resource))
-        or any(level.meta.get("is-managed", "").lower() in FALSE for level in levels_of(incident, resource))
+        or any(level.meta.get("is-managed", "").lower() in FALSE for level in resource_and_parents(incident, resource))
     )

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import cluster_events, events_of
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
@@ -23,7 +23,9 @@ class _Recoveries(NamedTuple):
     all_well_us: int  # whatever was logged before is over
 
 
-def is_overtaken(incident: Incident, source: Source, time_us: int | None, resource: str | None = None) -> bool:
+def cluster_recovered_after(
+    incident: Incident, source: Source, time_us: int | None, resource: str | None = None
+) -> bool:
     """Say whether the cluster worked on after a line.
 
     It started or promoted the line's resource (without one, any), ended a transition minutes later, or shows nothing down.
@@ -44,7 +46,9 @@ def has_worked(incident: Incident) -> bool:
 def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
     """Say whether the cluster worked on after the first line that a finding quotes."""
     time_us = None if finding.time is None else microseconds(finding.time)
-    return any(is_overtaken(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1])
+    return any(
+        cluster_recovered_after(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1]
+    )
 
 
 def is_node_accounted_for(incident: Incident, event: Event) -> bool:
@@ -87,7 +91,11 @@ def _recoveries(incident: Incident) -> _Recoveries:
 def end_of_set_up(incident: Incident) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
     empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
-    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None) if empty else None
+    first = (
+        next((stay for stay in placement(incident) if is_user_service(incident, stay.resource)), None)
+        if empty
+        else None
+    )
     return first.begin_us if first is not None and empty[0] <= first.begin_us else None
 
 

@@ -12,7 +12,7 @@ from ha_report.incident.history.model import NodePeriod
 from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import CLOCKS, NEW_MEMBERSHIP
+from ha_report.incident.tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 
 
 class SwitchObservation(NamedTuple):
@@ -69,7 +69,9 @@ def times_on(readings: Iterable[SwitchObservation]) -> list[TimeOn]:
 
 def _is_stale(reading: SwitchObservation, last: SwitchObservation) -> bool:
     is_status, was_logged = reading.time.earliest_us is None, last.time.earliest_us is not None
-    return is_status and was_logged and (reading.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCKS
+    return (
+        is_status and was_logged and (reading.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCK_SKEW
+    )
 
 
 @per_incident
@@ -77,9 +79,9 @@ def configuration_changes(incident: Incident) -> tuple[list[Change], int | None]
     """Return the changes of the configuration, and when it got its first resources."""
     if not events_of(incident, "cib-diff") and len(saved_configurations(incident)) <= 1:
         return [], None
-    from ha_report.incident.changes.configuration import followed  # noqa: PLC0415 - a paste needs none of it
+    from ha_report.incident.changes.configuration import configuration_history  # noqa: PLC0415 - a paste needs none of it
 
-    return followed(incident)
+    return configuration_history(incident)
 
 
 @per_incident
@@ -123,5 +125,5 @@ def was_in_maintenance(incident: Incident, time_us: int) -> bool:
 def has_left_running(incident: Incident, shutdown: NodePeriod) -> bool:
     """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
     time_us = shutdown.begin_us or 0
-    said = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCKS, "left-running")
+    said = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
     return bool(said) or was_in_maintenance(incident, time_us)

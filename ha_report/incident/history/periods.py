@@ -43,7 +43,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_line, silent_since
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     COLLECTION,
     NEW_MEMBERSHIP,
     ONE_GATHERING,
@@ -111,7 +111,7 @@ def _only_recorded(incident: Incident, results: Sequence[Observation], times: Lo
         each
         for each in recorded.values()
         if latest.get((each.resource, each.node), 0)
-        < (recorded_operation_times(incident)[each.source].earliest_us or 0) - CLOCKS
+        < (recorded_operation_times(incident)[each.source].earliest_us or 0) - CLOCK_SKEW
     ]
 
 

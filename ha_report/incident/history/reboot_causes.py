@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import clause_of
-from ha_report.incident.lines.timestamps import DAY_S, clock_of
+from ha_report.incident.lines.timestamps import DAY_S, second_of_day_in
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.model.node_system import Panic
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
@@ -22,7 +22,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     DUMP_SAVED,
     EARLIEST_JOIN,
     LAST_LINES,
@@ -132,7 +132,7 @@ def boot_after(incident: Incident, departure: Departure) -> Boot | None:
     boot = next_boot(incident, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
         return None
-    return None if between(starts, departure.time_us, boot.time_us - CLOCKS) else boot
+    return None if between(starts, departure.time_us, boot.time_us - CLOCK_SKEW) else boot
 
 
 def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
@@ -184,7 +184,7 @@ def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) 
         near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
         asked = (each for each in near if each.request and each.request.time_us < boot.time_us)
         return next((each for each in asked if each.node == boot.node and each.done and not each.by_hand), None)
-    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCKS:
+    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCK_SKEW:
         return None
     during = fencings_while_away(
         incident,
@@ -294,7 +294,7 @@ def _lines_before(incident: Incident, request: Request, booted_us: int) -> Itera
     """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
     stop = request.sources[0]
     lines = incident.quotes.stretch(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
-    dated = [(second, line) for line in lines if (second := clock_of(line.text)) is not None]
+    dated = [(second, line) for line in lines if (second := second_of_day_in(line.text)) is not None]
     for second, line in dated:
         time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
         is_own = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node

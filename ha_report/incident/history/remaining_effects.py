@@ -34,7 +34,7 @@ def may_still_run(incident: Incident, failure: Failure) -> bool:
     return failure.node not in (*places.running, *places.stopped)
 
 
-def is_forgotten(incident: Incident, failure: Failure) -> bool:
+def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
     if history_of(incident).unwanted_now(failure.resource) == REMOVED:
         return True
@@ -82,7 +82,7 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
     """Return by when failures were over: their resource runs, has started on each of their nodes, and they are forgotten."""
     starts = [
         next_start(incident, failure.resource, failure.node, microseconds(last))
-        if (last := failure.operations[-1].time) and is_forgotten(incident, failure)
+        if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)
         else None
         for failure in failures
         if whereabouts(incident, failure.resource).runs

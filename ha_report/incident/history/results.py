@@ -14,7 +14,7 @@ from ha_report.incident.model.core import CANCELLED, PENDING, Event, FailedOpera
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
-from ha_report.incident.tolerances import CLOCKS, ROUNDING, WRONG_CLOCKS, ZONES
+from ha_report.incident.tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.times import microseconds
 
 AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
@@ -124,14 +124,16 @@ class _Logged:
 
     def has(self, event: Event) -> bool:
         """Say whether the node's own log has the result that another line reports."""
-        return self._is_near(event, None, WRONG_CLOCKS) or (
-            event.call is not None and self._is_near(event, event.call, ZONES)
+        return self._is_near(event, None, LARGE_CLOCK_SKEW) or (
+            event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET)
         )
 
     def has_answer(self, request: Event) -> bool:
         """Say whether the node's own log has a result soon after a request."""
         time_us = request.time_us or 0
-        return any_between(self._times.get(self._key(request, None), []), time_us - CLOCKS, time_us + WRONG_CLOCKS)
+        return any_between(
+            self._times.get(self._key(request, None), []), time_us - CLOCK_SKEW, time_us + LARGE_CLOCK_SKEW
+        )
 
     def has_in_second_of(self, failed: FailedOperation) -> bool:
         """Say whether the node's own log has a failure of that operation in the second that a record gives."""

@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import multi_node_resources, serves
+from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.model import ANY_NODE, RUNS, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
@@ -17,7 +17,7 @@ from ha_report.incident.tolerances import ROUNDING, STOP_AFTER_FAILURE
 from ha_report.times import utc
 
 
-class Stay(NamedTuple):
+class RunInterval(NamedTuple):
     """A time that a resource spent on a node in one role."""
 
     resource: str
@@ -46,19 +46,19 @@ class Stay(NamedTuple):
 
 
 @per_incident
-def placement(incident: Incident) -> tuple[Stay, ...]:
+def placement(incident: Incident) -> tuple[RunInterval, ...]:
     """Return where resources ran, in order of time."""
     stays = (stay for of_resource in _stays(incident).values() for stay in of_resource)
     return tuple(sorted(stays, key=lambda stay: (stay.begin_us, stay.resource, stay.node)))
 
 
-def stays_of(incident: Incident, resource: str) -> list[Stay]:
+def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
     """Return where a resource ran, in order of time."""
     return _stays(incident).get(resource, [])
 
 
 @per_incident
-def _stays(incident: Incident) -> dict[str, list[Stay]]:
+def _stays(incident: Incident) -> dict[str, list[RunInterval]]:
     return {
         name: sorted(
             (stay for node, periods in places.items() if node != ANY_NODE for stay in _on_node(periods)),
@@ -68,14 +68,16 @@ def _stays(incident: Incident) -> dict[str, list[Stay]]:
     }
 
 
-def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[Stay]:
+def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
     """Yield the stays on one node; a failure does not end a stay, but the stop after it does."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
         first, after = run[0], following[0] if following else None
         if first.role and first.begin_us is not None and first.source is not None:
             end_us = None if after is None else run[-1].end_us or run[-1].confirmed_us or first.begin_us
-            yield Stay(first.resource, first.node, first.role, first.begin_us, end_us, first.source, first, after)
+            yield RunInterval(
+                first.resource, first.node, first.role, first.begin_us, end_us, first.source, first, after
+            )
 
 
 def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> ResourcePeriod | None:
@@ -91,9 +93,9 @@ def _starts(incident: Incident, resource: str, node: str | None) -> list[Resourc
     return [period for period in periods if period.operation == "start" and period.state in RUNS and period.begin_us]
 
 
-def moves(incident: Incident, resource: str) -> list[tuple[Stay, Stay]]:
+def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
     """Return the stays before and after each move of a resource; a clone does not move."""
-    stays = [] if resource in multi_node_resources(incident) else stays_of(incident, resource)
+    stays = [] if resource in multi_node_resources(incident) else run_intervals_of(incident, resource)
     return [
         (before, after)
         for before, after in pairwise(stays)
@@ -102,20 +104,20 @@ def moves(incident: Incident, resource: str) -> list[tuple[Stay, Stay]]:
 
 
 @per_incident
-def doubles(incident: Incident) -> tuple[tuple[Stay, Stay], ...]:
+def doubles(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return pairs of stays of one service on two nodes at once, in order of the later one; clones are left out."""
     many = multi_node_resources(incident)
-    served = [stays for name, stays in _stays(incident).items() if name not in many and serves(incident, name)]
+    served = [stays for name, stays in _stays(incident).items() if name not in many and is_user_service(incident, name)]
     return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_begin_of_double))
 
 
-def _begin_of_double(pair: tuple[Stay, Stay]) -> int:
+def _begin_of_double(pair: tuple[RunInterval, RunInterval]) -> int:
     return pair[1].begin_us
 
 
-def _overlapping(stays: list[Stay]) -> Iterator[tuple[Stay, Stay]]:
+def _overlapping(stays: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInterval]]:
     """Yield the pairs of `stays` in which the second began elsewhere before the first had ended, by exact times."""
-    open_stays: list[Stay] = []
+    open_stays: list[RunInterval] = []
     for stay in stays:
         open_stays = [earlier for earlier in open_stays if (earlier.end_us or END_OF_TIME) > stay.begin_us]
         if stay.first.is_exact:
@@ -124,7 +126,7 @@ def _overlapping(stays: list[Stay]) -> Iterator[tuple[Stay, Stay]]:
             open_stays.append(stay)
 
 
-def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[Stay, Stay], ...]:
+def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return what ran on both sides of a partition."""
     pairs = doubles(incident)
     first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_begin_of_double)

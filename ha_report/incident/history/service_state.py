@@ -9,15 +9,15 @@ from ha_report.incident.cluster_config.lookups import (
     TRUE,
     agent_of,
     group_of,
+    is_user_service,
     multi_node_resources,
     properties_of,
     resource_of,
-    serves,
 )
 from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.incident.history.disabled_periods import DISABLED
-from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gaps_of
+from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
 from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
@@ -122,7 +122,7 @@ def down_resources(incident: Incident) -> frozenset[str]:
     history = history_of(incident)
     failed = failed_by_resource(incident).keys()
     names = {base_name(instance.id) for instance in incident.resources} | failed
-    wanted = (name for name in names if serves(incident, name) and history.unwanted_now(name) is None)
+    wanted = (name for name in names if is_user_service(incident, name) and history.unwanted_now(name) is None)
     return frozenset(
         name
         for name in wanted
@@ -170,7 +170,7 @@ def impaired_resources(incident: Incident) -> frozenset[str]:
 def is_fence_device_down(incident: Incident, name: str) -> bool:
     """Return whether a resource is a fence device that should run, and does not."""
     is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
-    is_meant = not (serves(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+    is_meant = not (is_user_service(incident, name) or is_connection or history_of(incident).unwanted_now(name))
     return is_meant and is_down_now(incident, name) is True
 
 
@@ -205,7 +205,9 @@ def _running_twice(incident: Incident) -> list[str]:
     return [
         name
         for name in names
-        if resource_of(incident, name) and serves(incident, name) and len(whereabouts(incident, name).running) > 1
+        if resource_of(incident, name)
+        and is_user_service(incident, name)
+        and len(whereabouts(incident, name).running) > 1
     ]
 
 
@@ -216,7 +218,7 @@ def _not_monitored(incident: Incident) -> list[str]:
     return [
         name
         for name in {base_name(instance.id) for instance in incident.resources if instance.runs}
-        if serves(incident, name) and name not in down_resources(incident)
+        if is_user_service(incident, name) and name not in down_resources(incident)
     ]
 
 
@@ -254,14 +256,14 @@ def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str])
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
 
-def _lasts(gap: Gap) -> bool:
+def _lasts(gap: Downtime) -> bool:
     return gap.end_us is None and gap.kind in (DOWN, UNSURE)
 
 
 def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
     """Return the services that run again, each with its longest interruption; a group is out while a member is."""
     out = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
-    gaps: dict[str, list[Gap]] = defaultdict(list)
+    gaps: dict[str, list[Downtime]] = defaultdict(list)
     for gap in downtime(incident):
         group = group_of(incident, gap.resource)
         if gap.end_us is not None and (group.id if group else gap.resource) not in out:
@@ -274,7 +276,7 @@ def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
     return tuple(sorted(found, key=lambda recovery: -recovery.longest_us))
 
 
-def _recovery(name: str, gaps: list[Gap]) -> Recovery:
+def _recovery(name: str, gaps: list[Downtime]) -> Recovery:
     """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
     begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
     spans = list(joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))

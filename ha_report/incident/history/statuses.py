@@ -25,7 +25,14 @@ from ha_report.incident.model.core import (
 )
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.tolerances import INPUT_SAVED, LONGEST_OPERATION, ONE_GATHERING, ROUNDING, ZONE_STEP, ZONES
+from ha_report.incident.tolerances import (
+    INPUT_SAVED,
+    LONGEST_OPERATION,
+    MAX_ZONE_OFFSET,
+    ONE_GATHERING,
+    ROUNDING,
+    ZONE_STEP,
+)
 from ha_report.times import MILLISECOND, SECOND
 
 _BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
@@ -132,7 +139,7 @@ def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Ma
 
 def _is_same_instant(logged_us: int, taken_us: int) -> bool:
     """Say whether two times are of one moment, be it in two zones."""
-    return abs(logged_us - taken_us) <= ZONES and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
+    return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
 
 
 def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> ClusterStatus:

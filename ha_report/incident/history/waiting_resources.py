@@ -3,7 +3,7 @@
 from collections import defaultdict
 from itertools import pairwise
 
-from ha_report.incident.cluster_config.constraint_graph import Tie, holder_names, ties
+from ha_report.incident.cluster_config.constraint_graph import ConstraintEdge, constraint_edges, name_and_parent_names
 from ha_report.incident.cluster_config.lookups import group_of
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.incident import Incident, per_incident
@@ -11,11 +11,11 @@ from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.folded_failures import failures
 
 
-def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[Tie]]:
+def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
     """Return the stopped resources that do not wait for another stopped one, each with those that wait for it."""
     needs = _needs(incident, stopped)
     known: dict[str, str] = {}
-    roots: dict[str, list[Tie]] = {}
+    roots: dict[str, list[ConstraintEdge]] = {}
     for name in stopped:
         root = _root(name, needs, known)
         waiting = roots.setdefault(root, [])
@@ -24,7 +24,7 @@ def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[Tie]]:
     return roots
 
 
-def _root(name: str, needs: dict[str, Tie], known: dict[str, str]) -> str:
+def _root(name: str, needs: dict[str, ConstraintEdge], known: dict[str, str]) -> str:
     """Return the end of the chain from `name`; if the chain is a circle, the last one before it closes."""
     chain = dict.fromkeys([name])
     last = name
@@ -36,10 +36,10 @@ def _root(name: str, needs: dict[str, Tie], known: dict[str, str]) -> str:
     return root
 
 
-def waiting_for(incident: Incident, name: str) -> list[Tie]:
+def waiting_for(incident: Incident, name: str) -> list[ConstraintEdge]:
     """Return the resources that are down because they wait for `name`, directly or through others."""
     waiting = _waiting(incident)
-    found: dict[str, Tie] = {}
+    found: dict[str, ConstraintEdge] = {}
     names = [name]
     while names:
         for tie in waiting.get(names.pop(), ()):
@@ -50,30 +50,30 @@ def waiting_for(incident: Incident, name: str) -> list[Tie]:
 
 
 @per_incident
-def _waiting(incident: Incident) -> dict[str, list[Tie]]:
+def _waiting(incident: Incident) -> dict[str, list[ConstraintEdge]]:
     """Return for each resource that is not known to run the resources that are down and need it directly."""
     failed = {failure.resource for failure in failures(incident)}
     failed |= {base_name(state.id) for state in incident.resources if state.failed}
     down = [name for name in stopped_everywhere(incident) if is_down_now(incident, name)]
-    found: dict[str, list[Tie]] = defaultdict(list)
+    found: dict[str, list[ConstraintEdge]] = defaultdict(list)
     for tie in _needs(incident, list(dict.fromkeys([*failed, *down]))).values():
         if tie.dependent not in failed:
             found[tie.needed].append(tie)
     return dict(found)
 
 
-def _needs(incident: Incident, stopped: list[str]) -> dict[str, Tie]:
+def _needs(incident: Incident, stopped: list[str]) -> dict[str, ConstraintEdge]:
     """Return for each stopped resource its tie to the first other stopped one that it needs."""
     named: dict[str, list[str]] = defaultdict(list)  # by each name that constraints may use
     for name in stopped:
-        for alias in holder_names(incident, name):
+        for alias in name_and_parent_names(incident, name):
             named[alias].append(name)
-    needs: dict[str, Tie] = {}
+    needs: dict[str, ConstraintEdge] = {}
     for group in {group.id: group for name in stopped if (group := group_of(incident, name))}.values():
         members = [name for name in group.children if name in named]
-        needs |= {then: Tie("order", then, first) for first, then in pairwise(members)}
-    for tie in ties(incident):
-        if tie.constraint and tie.is_mandatory and not tie.is_of_role and tie.needed in named:
+        needs |= {then: ConstraintEdge("order", then, first) for first, then in pairwise(members)}
+    for tie in constraint_edges(incident):
+        if tie.constraint and tie.is_mandatory and not tie.is_role_specific and tie.needed in named:
             first = named[tie.needed][0]
             for name in named.get(tie.dependent, ()):
                 if name != first:

@@ -5,7 +5,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 
 _LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
 _SEARCHED = 2048  # characters of a message
@@ -88,7 +88,7 @@ def level_of(text: str) -> LogLevel:
     return LogLevel[found.lastgroup.upper()] if found and found.lastgroup else LogLevel.NONE
 
 
-def grave_lines(text: str) -> list[str]:
+def severe_lines(text: str) -> list[str]:
     """Split lines that were logged as one, and drop those of a low level unless no others remain."""
     lines = _NEXT_LINE.split(text)
     return [line for line in lines if level_of(line) is not LogLevel.LOW] or lines
@@ -96,7 +96,9 @@ def grave_lines(text: str) -> list[str]:
 
 def clause_of(text: str) -> str:
     """Return a message without its time and tags; if it has several lines, the first severe one."""
-    lines = _NEXT_LINE.split(_WRITER.sub("", clean(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED])
+    lines = _NEXT_LINE.split(
+        _WRITER.sub("", join_escaped_lines(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED]
+    )
     severe = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
     words = _TAGS.sub("", _STAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
     words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
@@ -137,7 +139,7 @@ def reports_success(words: str) -> bool:
     return _SUCCESS.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
 
 
-def are_telling(lines: list[str]) -> list[bool]:
+def are_informative(lines: list[str]) -> list[bool]:
     """Say for each line whether it reports a success or a problem, judged by its level or else its words."""
     return [
         _is_informative(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789")) for line in lines
@@ -157,14 +159,16 @@ def is_general(words: str) -> bool:
     return _GENERAL.fullmatch(words) is not None
 
 
-def shape_of(words: str) -> str:
+def without_varying_numbers(words: str) -> str:
     """Replace each number with 0, so that repeats of a message compare equal."""
     return _NUMBER.sub("0", words)
 
 
 def bare_message(text: str) -> str:
     """Return a message without what programs write around it."""
-    words = _HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_DEBUG_SEPARATOR)[0]
+    words = _HEAD.sub("", join_escaped_lines(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_DEBUG_SEPARATOR)[
+        0
+    ]
     return _without_middle(words, _LONGEST_BARE)
 
 

@@ -20,11 +20,11 @@ from ha_report.files.kept_lines import KeptLines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model.core import Evidence, Source
 
-LONGEST = 2000  # characters of a line that are quoted
+MAX_QUOTE_LENGTH = 2000  # characters of a line that are quoted
 CONTEXT_LINES = 3  # lines before and after a proof that are quoted with it
 NEARBY_LINES = 120  # lines before and after a failure in which its cause is searched
 _BLOCK, _SMALL_BLOCK = 1 << 16, 1 << 12  # bytes per read: in general, and if the line's offset is known
-_QUOTED_BYTES = 4 * LONGEST  # enough for that many characters of UTF-8
+_QUOTED_BYTES = 4 * MAX_QUOTE_LENGTH  # enough for that many characters of UTF-8
 # crm_mon up to 2.0 breaks the line of a failure before its time (print_failed_action and print_stonith_action of crm_mon).
 _CONTINUED = when_used(r".* (?:status|origin)=.*,")
 _CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
@@ -46,7 +46,7 @@ _ROUTINE = when_used(
 
 
 @dataclass(repr=False)
-class Places:
+class LineOffsets:
     """Where lines of a file begin, so that a quote need not read the file from its beginning."""
 
     # Sorted checkpoints: a byte offset, and the number of lines before it.  Empty for a compressed file.
@@ -58,7 +58,7 @@ class Places:
     kept: KeptLines = field(default_factory=KeptLines)
     total: int = 0  # lines of the file
 
-    def at_hand(self, first: int, last: int) -> list[bytes] | None:
+    def cached_lines(self, first: int, last: int) -> list[bytes] | None:
         """Return the lines from `first` to `last`, as far as the file goes; None unless all of them are kept."""
         return self.kept.lines(first, min(last, self.total)) if self.kept else None
 
@@ -80,9 +80,9 @@ class Places:
 class Quotes:
     """The lines of the input files, by the names of the files in the report."""
 
-    def __init__(self, paths: Mapping[str, Path], places: Mapping[str, Places] | None = None) -> None:
+    def __init__(self, paths: Mapping[str, Path], places: Mapping[str, LineOffsets] | None = None) -> None:
         self._paths = paths
-        self._offsets = defaultdict(Places, places or {})
+        self._offsets = defaultdict(LineOffsets, places or {})
         self._checkpoints: dict[str, list[tuple[int, int]]] = {}  # for files without known offsets
         self._prefetched: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
@@ -158,14 +158,14 @@ class Quotes:
         """Return how many lines must be read to get to `line`."""
         return line - 1 - self._offsets[file].before(line)[1]
 
-    def is_at_hand(self, file: str, first: int, last: int) -> bool:
+    def is_cached(self, file: str, first: int, last: int) -> bool:
         """Say whether the lines from `first` to `last` are known without reading the file."""
-        return (file, first, last) in self._prefetched or self._offsets[file].at_hand(first, last) is not None
+        return (file, first, last) in self._prefetched or self._offsets[file].cached_lines(first, last) is not None
 
-    def only_from_the_beginning(self, file: str, ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
+    def ranges_needing_full_read(self, file: str, ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
         """Return the ranges of lines that can be reached only by reading the file from its beginning."""
         return (
-            [line_range for line_range in ranges if not self.is_at_hand(file, *line_range)]
+            [line_range for line_range in ranges if not self.is_cached(file, *line_range)]
             if self.is_compressed(file)
             else []
         )
@@ -179,7 +179,7 @@ class Quotes:
 
         Ranges that can no longer be read are empty.
         """
-        ranges = sorted(self.only_from_the_beginning(file, wanted))
+        ranges = sorted(self.ranges_needing_full_read(file, wanted))
         self._prefetched |= {(file, first, last): () for first, last in ranges}
         path = self._paths.get(file)
         if path is None or not ranges:
@@ -194,7 +194,7 @@ class Quotes:
         if (file, first, last) in self._prefetched:
             return self._prefetched[file, first, last]
         path, places = self._paths.get(file), self._offsets[file]
-        kept = places.at_hand(first, last)
+        kept = places.cached_lines(first, last)
         if kept is not None:
             return _decoded(kept)
         if path is None:
@@ -298,7 +298,7 @@ def _from_newline(block: bytes) -> bytes:
 
 
 def _decoded(lines: Iterable[bytes]) -> tuple[str, ...]:
-    return tuple([line.decode("utf-8", "replace").rstrip("\r")[:LONGEST] for line in lines])
+    return tuple([line.decode("utf-8", "replace").rstrip("\r")[:MAX_QUOTE_LENGTH] for line in lines])
 
 
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines

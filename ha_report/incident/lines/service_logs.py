@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model.core import Evidence, Source
@@ -135,7 +135,9 @@ def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
         value for value in dict(parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"
     )
     is_known = bool(named and re.search(named, path)) or any(map(path.endswith, configured))
-    has_service_name = any(is_one_of(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part)
+    has_service_name = any(
+        matches_program_name(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part
+    )
     return (
         is_known
         or has_service_name
@@ -150,7 +152,8 @@ def _is_configured(incident: Incident, trouble: Trouble, log: str) -> bool:
     return any(
         log in line.text
         for path, file in config_files(incident, trouble.node or "").items()
-        if any(path in value for value in values) or any(is_one_of(part, trouble.speakers) for part in path.split("/"))
+        if any(path in value for value in values)
+        or any(matches_program_name(part, trouble.speakers) for part in path.split("/"))
         for line in file.lines
     )
 

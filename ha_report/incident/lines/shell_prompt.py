@@ -12,7 +12,7 @@ _PROMPT = when_used(
 )
 _WITHOUT_HOST = when_used(r"[#$] (?P<command>\S.*)")
 _SSH = when_used(r"\bssh\b")  # then the prompt names another node than the one that answers
-LONGEST = 4096  # characters of a line that can be a prompt
+MAX_PROMPT_LENGTH = 4096  # characters of a line that can be a prompt
 
 
 class Prompt(NamedTuple):
@@ -24,7 +24,7 @@ class Prompt(NamedTuple):
 
 def prompt_in(text: str) -> Prompt | None:
     """Parse a stripped line as a prompt that names a host; None for any other line."""
-    found = _PROMPT.fullmatch(text) if len(text) <= LONGEST else None
+    found = _PROMPT.fullmatch(text) if len(text) <= MAX_PROMPT_LENGTH else None
     if found is None:
         return None
     command = found["command"] or ""
@@ -33,5 +33,5 @@ def prompt_in(text: str) -> Prompt | None:
 
 def command_in(text: str) -> Prompt | None:
     """Return the prompt in a line, with or without a host; None for any other line."""
-    found = _WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= LONGEST else None
+    found = _WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= MAX_PROMPT_LENGTH else None
     return prompt_in(text) if found is None else Prompt(None, found["command"])

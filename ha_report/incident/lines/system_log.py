@@ -11,7 +11,7 @@ from ha_report.incident.event_lookups import time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
-from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, clock_of
+from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, second_of_day_in
 from ha_report.incident.model.core import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_system import denials_near
@@ -54,13 +54,13 @@ def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tupl
     """Yield the lines around an event that were written within `seconds`, each with its time."""
     anchor = Source(event.file, event.line)
     text = _text_at(incident, anchor)
-    if (event_time_of_day := clock_of(text)) is None:
+    if (event_time_of_day := second_of_day_in(text)) is None:
         return
     event_s = (event.time_us or 0) // SECOND
     searched = range(min(event_s, seconds.start), max(event_s + 1, seconds.stop))
 
     def second_of(line: Evidence) -> int | None:
-        time_of_day = clock_of(line.text)
+        time_of_day = second_of_day_in(line.text)
         return (
             None
             if time_of_day is None
@@ -117,9 +117,9 @@ def _is_system_log(file: InputFile) -> bool:
 def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
     """Yield the matching lines around `anchor` from nearly the same time."""
     text = _text_at(incident, anchor)
-    begin = clock_of(text)
+    begin = second_of_day_in(text)
     for line in incident.quotes.matching(anchor, NEARBY_LINES, pattern):
-        now = clock_of(line.text)
+        now = second_of_day_in(line.text)
         is_near = begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _NEARBY_S
         if is_near and not are_days_apart(text, line.text):
             yield line
@@ -127,7 +127,7 @@ def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Itera
 
 def _text_at(incident: Incident, anchor: Source) -> str:
     """Return the text of the line at `anchor`, prefetching its surroundings if the log is compressed."""
-    if incident.quotes.only_from_the_beginning(anchor.file, [_range_around(anchor)]):
+    if incident.quotes.ranges_needing_full_read(anchor.file, [_range_around(anchor)]):
         _read_ahead(incident)
     return incident.quotes.evidence(anchor).text
 
@@ -151,7 +151,7 @@ def _read_ahead(incident: Incident) -> None:
         )
 
 
-def words_of(line: Evidence) -> str:
+def without_header(line: Evidence) -> str:
     """Return a log line without its header."""
     return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_MAX_QUOTE_LENGTH]
 
@@ -162,13 +162,13 @@ def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple
     for event in _events_near(incident, node, end_us):
         line_range = max(event.line - _LOOK_BACK_LINES, 1), event.line
         text = _text_at(incident, Source(event.file, event.line))
-        event_time_of_day, event_s = clock_of(text), (event.time_us or 0) // SECOND
+        event_time_of_day, event_s = second_of_day_in(text), (event.time_us or 0) // SECOND
         if event_time_of_day is None or (
-            line_range[0] > 1 and incident.quotes.only_from_the_beginning(event.file, [line_range])
+            line_range[0] > 1 and incident.quotes.ranges_needing_full_read(event.file, [line_range])
         ):
             continue
         for line in incident.quotes.stretch(event.file, *line_range):
-            time_of_day = clock_of(line.text)
+            time_of_day = second_of_day_in(line.text)
             if time_of_day is not None and not are_days_apart(text, line.text):
                 found.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
     return sorted(each for each in found if end_us - DAY_S // 2 * SECOND < each[0] <= end_us)

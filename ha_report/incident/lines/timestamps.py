@@ -79,7 +79,7 @@ def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:
 
 
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines
-def clock_of(text: str) -> int | None:
+def second_of_day_in(text: str) -> int | None:
     """Return the second of the day in the header of a line."""
     found = _TIME_OF_DAY.search(text, 0, 60)
     return _second_of(found[0]) if found else None

@@ -34,7 +34,7 @@ _REFERS_ELSEWHERE = when_used(
 )
 
 
-class Whole(NamedTuple):
+class MultilineMessage(NamedTuple):
     """A message of one or more lines; `places` has the indexes of its lines in the input."""
 
     places: range
@@ -44,7 +44,7 @@ class Whole(NamedTuple):
     is_exception: bool = False
 
 
-def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[Whole]:
+def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[MultilineMessage]:
     """Yield the messages in consecutive lines of one program; each line is a pair of its full text and its message."""
     first = 0
     for index in range(1, len(lines) + 1):
@@ -75,9 +75,11 @@ def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, 
     return is_below_its_report or (is_indented and not _INDENTED.match(head[0]))
 
 
-def _read(places: range, messages: Sequence[str]) -> Whole:
+def _read(places: range, messages: Sequence[str]) -> MultilineMessage:
     if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
-        return Whole(places, places[-1], _faulty_module(messages) + clause_of(messages[-1]), is_exception=True)
+        return MultilineMessage(
+            places, places[-1], _faulty_module(messages) + clause_of(messages[-1]), is_exception=True
+        )
     matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
     exceptions = [(index, found["words"] or found["of_ruby"]) for index, found in matches if found]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
@@ -85,7 +87,7 @@ def _read(places: range, messages: Sequence[str]) -> Whole:
             reversed(exceptions),
             key=lambda exception: clarity(exception[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
         )
-        return Whole(places, index, clause_of(words), is_exception=True)
+        return MultilineMessage(places, index, clause_of(words), is_exception=True)
     words, hint = clause_of(messages[0]), ""
     for message in [message for message in messages[1:] if not is_frame(message)][:_MAX_JOINED]:
         addition = _ADDITION.search(message)
@@ -95,7 +97,7 @@ def _read(places: range, messages: Sequence[str]) -> Whole:
             hint += f" {message.strip()}"
         else:
             words += f": {addition['words']}" if addition else _continuation(words, message)
-    return Whole(places, places[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
+    return MultilineMessage(places, places[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
 
 
 def advice_in(message: str) -> str | None:

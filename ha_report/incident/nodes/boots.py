@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, time_or_end, written_by
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.timestamps import DAY_S, clock_of
+from ha_report.incident.lines.timestamps import DAY_S, second_of_day_in
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.model.node_system import ListedBoot, SystemFacts
 from ha_report.incident.nodes.node_system import system_of
@@ -117,10 +117,12 @@ def _with_tail(incident: Incident, boot: Boot) -> Boot:
     if not incident.quotes.length(file):
         return boot
     *lines, first = incident.quotes.stretch(file, max(line - _TAIL, 1), line) or [Evidence(file, line, "")]
-    host, booted_s = incident.fields_of(first.text).node, clock_of(first.text)
-    lines = [row for row in lines if clock_of(row.text) is not None and incident.fields_of(row.text).node == host]
+    host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
+    lines = [
+        row for row in lines if second_of_day_in(row.text) is not None and incident.fields_of(row.text).node == host
+    ]
     while lines and booted_s is not None:
-        silence_s = (booted_s - (clock_of(lines[-1].text) or 0)) % DAY_S
+        silence_s = (booted_s - (second_of_day_in(lines[-1].text) or 0)) % DAY_S
         if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
             is_dated = _day(lines[-1]) == _day(first) or booted_s < silence_s < _HOUR_S
             last_us = (boot.time_us // SECOND - silence_s) * SECOND

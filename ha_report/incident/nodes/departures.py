@@ -35,7 +35,7 @@ from ha_report.incident.nodes.membership_changes import (
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes, states_of_remote
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     DEADTIME,
     FENCING_RESULT,
     LONGEST_TOKEN,
@@ -138,7 +138,7 @@ def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [
         {state for node_id, state in changes_in(each) if node_id in ids}
-        for each in logged_by(incident, event.writer, time_us - CLOCKS, time_us, "membership")
+        for each in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
     ]
     later = between(_reported_states(incident), time_us, time_us + ROUNDING)
     is_last = not any(

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import agent_of, configured_resources, machine_facts
-from ha_report.incident.event_lookups import LONGEST, between, events_of, logged_by
+from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, between, events_of, logged_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
@@ -22,7 +22,7 @@ def is_about_other_unit(incident: Incident, program: str | None, text: str) -> b
 
     The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
     """
-    units = set(_UNIT.findall(text[:LONGEST])) if program in (None, "systemd", "systemctl") else set()
+    units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
     if not units or _OF_THE_CLUSTER.search(text):
         return False
     return units.isdisjoint(_units_of_resources(incident))

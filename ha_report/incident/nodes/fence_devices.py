@@ -20,8 +20,8 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCKS, FENCING_DEVICE
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCK_SKEW, FENCING_DEVICE
+from ha_report.incident.wording.phrases import join_escaped_lines
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = when_used(r"[^\s,;]+")
@@ -118,7 +118,7 @@ def agent_statements(incident: Incident) -> list[Event]:
     ):
         text = words_of_agent(event)
         if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
-            second = None if event.time_us is None else event.time_us // CLOCKS
+            second = None if event.time_us is None else event.time_us // CLOCK_SKEW
             found.setdefault((text, event.writer, second), event)
     return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
 
@@ -139,7 +139,7 @@ def results_after(incident: Incident, statement: Event) -> list[Event]:
 
 def words_of_agent(event: Event) -> str:
     """Return what a fence agent reports in a line, without what the log and the agent put around it."""
-    return agent_message(event) if event.kind != "fencing-plugin-failed" else clean(event.text)
+    return agent_message(event) if event.kind != "fencing-plugin-failed" else join_escaped_lines(event.text)
 
 
 def is_plugin(event: Event) -> bool:

@@ -24,7 +24,7 @@ from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.incident.nodes.membership_changes import times_as_member
 from ha_report.incident.tolerances import (
-    CLOCKS,
+    CLOCK_SKEW,
     FENCING_DEVICE,
     FENCING_PENDING,
     FENCING_RESULT,
@@ -266,7 +266,7 @@ def _reset_us(incident: Incident, node: str, devices: list[Event], since_us: int
 
 def follows_new_membership(incident: Incident, time_us: int) -> bool:
     """Say whether a line came with a new membership.  corosync delivers no message while it forms one."""
-    return bool(between(events_of(incident, "membership"), time_us - CLOCKS, time_us))
+    return bool(between(events_of(incident, "membership"), time_us - CLOCK_SKEW, time_us))
 
 
 def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest | None:

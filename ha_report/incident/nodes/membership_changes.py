@@ -12,7 +12,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.tolerances import CLOCKS, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
+from ha_report.incident.tolerances import CLOCK_SKEW, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
 GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = when_used(r"\bleft: ([\d ]+)")
@@ -159,6 +159,6 @@ def second_losses(reports: list[Event]) -> Iterator[Event]:
     """Yield the losses that look like a repeated line: within a moment, a daemon lost a node, saw it, and lost it again."""
     for own in grouped(reports, lambda report: (report.file, report.writer, report.program, report.node)).values():
         for first, back, second in zip(own, own[1:], own[2:], strict=False):
-            is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCKS
+            is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
             if is_at_once and first.value in GONE and back.value in THERE and second.value in GONE:
                 yield second

@@ -6,7 +6,7 @@ Each answer is a row with its line.  None means that the files do not tell.
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import FileSystem, ListeningPort, MachineFacts
 from ha_report.incident.model.node_system import Account, Agent, HostEntry, Mount, PathStatus, SystemSetting, UnitFile
-from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
+from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.node_system import system_of
 
 READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
@@ -15,7 +15,7 @@ _FULL_PERCENT = 100
 
 def first_missing(incident: Incident, node: str, path: str) -> PathStatus | None:
     """Return the first part of a path that is known not to exist."""
-    statuses = (status_of(incident, node, part) for part in from_the_top(path))
+    statuses = (status_of(incident, node, part) for part in path_ancestors(path))
     return next((status for status in statuses if status and not status.exists), None)
 
 

@@ -72,7 +72,7 @@ def _provided(resource: ConfiguredResource, path: str) -> int:
     return 0
 
 
-def from_the_top(path: str) -> list[str]:
+def path_ancestors(path: str) -> list[str]:
     """Return the directories on the way to a path, and the path itself."""
     whole = PurePosixPath(path)
     return [str(part) for part in (*reversed(whole.parents), whole)][1:]

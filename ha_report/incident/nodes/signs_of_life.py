@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.tolerances import CLOCKS, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
+from ha_report.incident.tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
 from ha_report.times import MILLISECOND
 
 _WHILE_UP = (
@@ -86,7 +86,7 @@ def _missing_tokens(incident: Incident, departure: Departure) -> list[Event]:
     waiting: dict[str | None, list[Event]] = {}
     for event in _before_loss(incident, departure, "token-lost", "membership"):
         if event.kind == "membership":
-            if (event.time_us or 0) < departure.time_us - CLOCKS:
+            if (event.time_us or 0) < departure.time_us - CLOCK_SKEW:
                 waiting.pop(event.writer, None)
         elif "not been received" in event.text:  # it may have come after all, so only the last warning counts
             waiting[event.writer] = [event]

@@ -56,7 +56,7 @@ def stall_of(incident: Incident, node: str | None, time_us: int) -> Stall | None
     return max(found, key=lambda stall: stall.seconds or 0, default=None)
 
 
-def blind_observer(incident: Incident, departure: Departure) -> Stall | None:
+def stalled_reporter(incident: Incident, departure: Departure) -> Stall | None:
     """Return the stall of the node that reported a loss, if no other node reported it, too.
 
     Once it has seen the lost node again after its stall, the stall no longer explains the loss.

@@ -25,17 +25,17 @@ def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) ->
     return begun[-1] if begun else None
 
 
-def last_lines(incident: Incident, resource: str, result: Source) -> tuple[Evidence, ...]:
+def agent_lines_before_result(incident: Incident, resource: str, result: Source) -> tuple[Evidence, ...]:
     """Return what the agent of `resource` logged before the line with the result, each text once, in order."""
     written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
     found: dict[str, Evidence] = {}
     for line in incident.quotes.around(result, _LINES_BEFORE, 0):
-        if resource in line.text and written_by_agent.search(line.text) and (words := words_in(line)):
+        if resource in line.text and written_by_agent.search(line.text) and (words := agent_line_message(line)):
             found.pop(words, None)
             found[words] = line
     return tuple(found.values())
 
 
-def words_in(line: Evidence) -> str:
+def agent_line_message(line: Evidence) -> str:
     """Return the message of an agent's line, without its header and level."""
     return _LEVEL.sub("", line.text.partition("]: ")[2]).strip()

@@ -17,7 +17,7 @@ _KINDS_WITH_PID = ("operation-started", "operation-ended", "agent-timeout", "age
 _Runs = dict[tuple[str | None, str | None], list[Event]]  # the executor's lines, by node and by pid or agent
 
 
-def attributed(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
+def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
     """Return the events, with resource, operation and call added to agents' errors where they can be found.
 
     `agents` gives the agent of a resource, such as "ocf:heartbeat:IPaddr2".

@@ -11,7 +11,7 @@ from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_a
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.nodes.unit_setup import with_unit_name
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLOCKS, JOB_TO_MONITOR, ZONE_STEP
+from ha_report.incident.tolerances import CLOCK_SKEW, JOB_TO_MONITOR, ZONE_STEP
 from ha_report.incident.troubles import from_failures
 from ha_report.times import SECOND, microseconds
 
@@ -44,7 +44,7 @@ def jobs_before(incident: Incident, failure: Failure) -> list[list[ScheduledJob]
 
 def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: int) -> Iterator[ScheduledJob]:
     interval_s = (failure.first.interval_ms or 10_000) // 1000
-    look_back_s = min(interval_s + CLOCKS // SECOND, JOB_TO_MONITOR // SECOND)
+    look_back_s = min(interval_s + CLOCK_SKEW // SECOND, JOB_TO_MONITOR // SECOND)
     times_of_day_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _utc_offsets_s(incident, failure)]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
     for line in lines:
@@ -64,7 +64,7 @@ def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: 
 
 def _utc_offsets_s(incident: Incident, failure: Failure) -> set[int]:
     """Return the possible UTC offsets of the logs of a failure."""
-    trouble, step_s = from_failures.of_failure(incident, failure), ZONE_STEP // SECOND
+    trouble, step_s = from_failures.trouble_of_failure(incident, failure), ZONE_STEP // SECOND
     ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
     return {0, *(round(seconds / step_s) * step_s for seconds in ahead)}
 
@@ -103,7 +103,7 @@ def _units_of_timers(incident: Incident, node: str) -> set[str]:
 
 @per_incident  # all failures on a node share the end of its log
 def _job_lines_in(incident: Incident, file: str, first: int, last: int, with_units: bool) -> list[Evidence]:
-    if last > _MAX_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
+    if last > _MAX_JOB_LINES and incident.quotes.ranges_needing_full_read(file, [(first, last)]):
         return []
     lines = incident.quotes.stretch(file, max(first, 1), last)
     return [line for line in lines if " CMD (" in line.text or (with_units and ": Starting " in line.text)]

@@ -20,18 +20,18 @@ from ha_report.incident.event_lookups import END_OF_TIME, any_between
 from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.incident.tolerances import (
     LOG_LAG,
+    MAX_ZONE_OFFSET,
     RECORDS_ACROSS_ZONES,
     ROUNDING,
     SNAPSHOT_LAG,
     UNKNOWN_TIMEOUT,
     ZONE_STEP,
-    ZONES,
 )
 from ha_report.times import SECOND
 
 # The most reliable reporter of each field comes first: the one that ran the operation.
-RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
-SNAPSHOTS = {"cib", "crm_mon"}
+REPORTER_RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
+SNAPSHOT_REPORTERS = {"cib", "crm_mon"}
 _NodeAndResource = tuple[str | None, str]  # node, and resource without instance number
 _ORDER = attrgetter("order")
 
@@ -39,7 +39,7 @@ _ORDER = attrgetter("order")
 def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
     """Return a sort key: the most reliable reporter first, then the earliest; within a second, times with a fraction first."""
     time_us = record.time_us or 0
-    return RANK[record.reported_by], time_us // SECOND, time_us % SECOND == 0, time_us
+    return REPORTER_RANK[record.reported_by], time_us // SECOND, time_us % SECOND == 0, time_us
 
 
 class Execution:
@@ -52,7 +52,7 @@ class Execution:
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
         self.order = 0, -number  # by that time; of equal times the first found is last
         self.has_time = False  # any of its records has one
-        self._best_rank = len(RANK), 0, False, 0
+        self._best_rank = len(REPORTER_RANK), 0, False, 0
         self._names: set[str] = set()
         self._moments: set[str] = set()
         self._intervals: set[int] = set()
@@ -68,7 +68,7 @@ class Execution:
         self.call = record.call if self.call is None else self.call
         self._names.add(record.resource)
         self._moments.add(record.moment)
-        self._from_snapshot.add(record.reported_by in SNAPSHOTS)
+        self._from_snapshot.add(record.reported_by in SNAPSHOT_REPORTERS)
         if record.interval_ms is not None:
             self._intervals.add(record.interval_ms)
         if record.status == COMPLETE and record.rc is not None:
@@ -123,11 +123,11 @@ class Execution:
 
     def _is_other_zone(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether a snapshot and a log seem to have the same time, but in different time zones."""
-        kinds = self._from_snapshot | {record.reported_by in SNAPSHOTS}
+        kinds = self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}
         if len(kinds) == 1 or record.call is None or self.call is None:
             return False
         rest = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
-        return distance_us <= ZONES and rest <= RECORDS_ACROSS_ZONES
+        return distance_us <= MAX_ZONE_OFFSET and rest <= RECORDS_ACROSS_ZONES
 
 
 def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
@@ -197,7 +197,7 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
 def _merge_order(record: OperationRecord) -> tuple[object, ...]:
     """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
     is_later = record.call is None or record.reported_by == "agent"
-    return is_later, RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
+    return is_later, REPORTER_RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
 
 
 def _repeated_execution(
@@ -216,8 +216,8 @@ def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
     max_distance_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT if timed_out else 0)
     if len({record.moment for record in records}) == 1:
         max_distance_us = LOG_LAG
-    kinds = {record.reported_by in SNAPSHOTS for record in records if record.call is not None}
-    return max_distance_us, max(max_distance_us, ZONES) if len(kinds) > 1 else max_distance_us
+    kinds = {record.reported_by in SNAPSHOT_REPORTERS for record in records if record.call is not None}
+    return max_distance_us, max(max_distance_us, MAX_ZONE_OFFSET) if len(kinds) > 1 else max_distance_us
 
 
 class _ByTime:

@@ -3,7 +3,7 @@
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
-from ha_report.incident.lines.message_form import grave_lines
+from ha_report.incident.lines.message_form import severe_lines
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.incident.operations.model import Failure
@@ -70,7 +70,9 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
 
 def _clearest(messages: list[str]) -> str | None:
     """Return the first message that names a cause, else the clearest that is not empty."""
-    useful = [without_traceback(line) for text in messages for line in grave_lines(text) if not _is_uninformative(line)]
+    useful = [
+        without_traceback(line) for text in messages for line in severe_lines(text) if not _is_uninformative(line)
+    ]
     return next((message for message in useful if names_cause(message)), clearest_message(useful))
 
 
@@ -84,7 +86,7 @@ def _is_uninformative(text: str) -> bool:
     return text in _UNINFORMATIVE or _TIMEOUT_REASON.search(text) is not None or _WORD.search(text) is None
 
 
-def answer_text(failure: Failure) -> str:
+def return_code_text(failure: Failure) -> str:
     """Return the agent's return code with its text: "1 (unknown error)"."""
     if failure.rc is None:
         return failure.first.rc_text or failure.first.status or Phrase("an unknown result")

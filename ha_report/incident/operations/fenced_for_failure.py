@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, base_name
-from ha_report.incident.operations.folded_failures import failures, failures_at, later
+from ha_report.incident.operations.folded_failures import events_since, failures, failures_at
 from ha_report.incident.operations.model import Failure
 from ha_report.times import SECOND, microseconds
 
@@ -22,7 +22,7 @@ def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    return next(iter(later(_decisions(incident).get(failure, []), failure.time_us)), None)
+    return next(iter(events_since(_decisions(incident).get(failure, []), failure.time_us)), None)
 
 
 @per_incident

@@ -34,7 +34,7 @@ from ha_report.incident.tolerances import (
     OUTPUT_BEFORE_RESULT,
     OUTPUT_BEFORE_TIMEOUT,
 )
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.times import SECOND, microseconds
 
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
@@ -275,16 +275,18 @@ def _is_noise(event: Event) -> bool:
     """Say whether a line explains nothing: it is empty, or the usage of a program, which findif of 1.0 prints on errors."""
     if event.kind == "agent-progress":
         return True
-    if event.kind in ("agent-output", "fence-agent-output") and not clean(event.reason or event.value or ""):
+    if event.kind in ("agent-output", "fence-agent-output") and not join_escaped_lines(
+        event.reason or event.value or ""
+    ):
         return True
     if event.kind == "fence-agent-output":
-        return not clean(event.reason or "") or _TRACE.search(event.reason or "") is not None
+        return not join_escaped_lines(event.reason or "") or _TRACE.search(event.reason or "") is not None
     return _NOISE.search(event.value or "") is not None or not agent_message(event)
 
 
 def agent_message(event: Event) -> str:
     """Return the message in an agent's line, without what the log and fence agents add."""
-    return without_chatter(_TIMESTAMP.sub("", clean(event.reason or event.value or event.text)))
+    return without_chatter(_TIMESTAMP.sub("", join_escaped_lines(event.reason or event.value or event.text)))
 
 
 def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
@@ -324,7 +326,7 @@ def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
     return bool(up) and failure.node not in up
 
 
-def later(events: list[Event], time_us: int | None) -> list[Event]:
+def events_since(events: list[Event], time_us: int | None) -> list[Event]:
     """Return the events from a second before `time_us` on, and those without a time; `events` must be sorted."""
     return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)
 

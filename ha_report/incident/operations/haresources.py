@@ -35,7 +35,7 @@ class FailedScript(NamedTuple):
         return (*self.complaints, *self.results)[0]
 
 
-def is_of_script(event: Event) -> bool:
+def is_from_haresources_script(event: Event) -> bool:
     """Say whether a line comes from an agent that was run by a resource script, not by Pacemaker."""
     name = event.resource or ""
     return event.program is not None and name.startswith(f"{event.program}_") and _TARGET.search(name) is not None
@@ -43,7 +43,7 @@ def is_of_script(event: Event) -> bool:
 
 def failed_scripts(incident: Incident) -> list[FailedScript]:
     """Return the resource scripts that failed, in order of time."""
-    lines = [event for event in events_of(incident, "agent-error") if is_of_script(event)]
+    lines = [event for event in events_of(incident, "agent-error") if is_from_haresources_script(event)]
     results = events_of(
         incident, "resource-script-failed", "resource-script-not-compliant", "resources-given-up", "stop-failed"
     )

@@ -11,7 +11,7 @@ from typing import TypeVar
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import COMPLETE, FailedOperation, OperationRecord, base_name
-from ha_report.incident.operations.execution import RANK, Execution, RecoveryTimes, executions_of, record_rank
+from ha_report.incident.operations.execution import REPORTER_RANK, Execution, RecoveryTimes, executions_of, record_rank
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.times import utc
 
@@ -71,7 +71,7 @@ def _distance(time_us: int | None, times: list[int]) -> int:
 
 def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> FailedOperation:
     """Take each field from the most reliable reporter that has it."""
-    records = sorted(execution.records, key=lambda record: RANK[record.reported_by])
+    records = sorted(execution.records, key=lambda record: REPORTER_RANK[record.reported_by])
     best, proofs = records[0], sorted(records, key=lambda record: (record_rank(record), record.source))
     return FailedOperation(
         resource=best.resource,

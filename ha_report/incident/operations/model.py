@@ -6,7 +6,7 @@ from functools import cached_property
 from ha_report.incident.cluster_config.lookups import agent_type
 from ha_report.incident.model.core import TIMED_OUT, FailedOperation, Source, base_name, looks_like_fence_device
 from ha_report.incident.operations.reported_failures import UNKNOWN_OPERATION
-from ha_report.incident.wording.phrases import clean
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.times import microseconds
 
 
@@ -99,4 +99,4 @@ class Failure:
     def reason(self) -> str | None:
         """Return the agent's first exit reason."""
         reason = next((operation.exit_reason for operation in self.operations if operation.exit_reason), None)
-        return clean(reason) if reason else None
+        return join_escaped_lines(reason) if reason else None

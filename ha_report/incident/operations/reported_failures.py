@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import any_between, events_about, events_o
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
-from ha_report.incident.operations.haresources import is_of_script
+from ha_report.incident.operations.haresources import is_from_haresources_script
 from ha_report.incident.tolerances import ONE_AGENT_RUN
 from ha_report.times import utc
 
@@ -80,7 +80,7 @@ def _is_failure_sign(event: Event) -> bool:
     the fail count that the controller raised for it.
     """
     if event.kind == "agent-error":
-        return event.level in ("error", "crit") and not is_of_script(event)
+        return event.level in ("error", "crit") and not is_from_haresources_script(event)
     if event.kind == "agent-output":
         return event.reason is not None or event.operation not in ("monitor", None)
     if event.kind == "agent-exited":  # a probe exits with 7 where a resource does not run

@@ -7,7 +7,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, any_between, results_of
 from ha_report.incident.history.model import PeriodCause
-from ha_report.incident.history.run_intervals import Stay, stays_of
+from ha_report.incident.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
@@ -71,11 +71,11 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     ]
     failed = _failure_times(incident).get(failure.resource, [])
     if not any_between(failed, period.begin_us - HEALTHY_BEFORE, period.begin_us - 1):
-        found.append((failure.node, before(period.begin_us)))
+        found.append((failure.node, baseline_period(period.begin_us)))
     return found
 
 
-def last_good_stay(incident: Incident, resource: str, node: str | None, before_us: int | None) -> Stay | None:
+def last_good_run(incident: Incident, resource: str, node: str | None, before_us: int | None) -> RunInterval | None:
     """Return the last run before `before_us` that did not fail soon after its start; `node` None means any node."""
     stays = _good_runs(incident, resource, node)
     index = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
@@ -84,21 +84,23 @@ def last_good_stay(incident: Incident, resource: str, node: str | None, before_u
 
 def last_good_start(incident: Incident, resource: str, node: str | None, before_us: int | None) -> int | None:
     """Return when `last_good_run` began, if a line shows it."""
-    stay = last_good_stay(incident, resource, node, before_us)
+    stay = last_good_run(incident, resource, node, before_us)
     return stay.begin_us if stay and stay.first.is_exact else None
 
 
 @per_incident
-def _good_runs(incident: Incident, resource: str, node: str | None) -> list[Stay]:
-    return [stay for stay in stays_of(incident, resource) if node in (None, stay.node) and not _failed_soon(stay)]
+def _good_runs(incident: Incident, resource: str, node: str | None) -> list[RunInterval]:
+    return [
+        stay for stay in run_intervals_of(incident, resource) if node in (None, stay.node) and not _failed_soon(stay)
+    ]
 
 
-def _failed_soon(stay: Stay) -> bool:
+def _failed_soon(stay: RunInterval) -> bool:
     is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < START_SETTLED
     return is_short and stay.after is not None and stay.after.cause is PeriodCause.FAILURE
 
 
-def before(trouble_us: int) -> TimeRange:
+def baseline_period(trouble_us: int) -> TimeRange:
     """Return the period that shows normal behaviour: the minutes before a failure, except the last two."""
     return TimeRange(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
 

@@ -13,7 +13,7 @@ from ha_report.incident.operations.folded_failures import agent_message, lines_o
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.story.model import KINDS_OF_ENDS, FactStep, kind_of_begin
 from ha_report.incident.story.selection import FactBoundary, boundaries
-from ha_report.incident.tolerances import ABOUT
+from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording.statements import alike, began, ended, recurred, told_time
 from ha_report.incident.wording.times import are_apart, clock_of
 
@@ -47,9 +47,9 @@ def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterat
     for same in alike(facts, by_end=is_end):
         times = [FactBoundary(fact, is_end).time for fact in same]
         first, time = same[0], times[0]
-        is_exact = all(bounds.width_us is not None and bounds.width_us <= ABOUT for bounds in times) and not are_apart(
-            times
-        )
+        is_exact = all(
+            bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
+        ) and not are_apart(times)
         clock = None if is_exact and first.occurrences == 1 else clock_of(incident)
         if not is_end:
             statement = began(incident, [_without_end(fact) for fact in same], clock)

@@ -5,15 +5,15 @@ from heapq import merge
 from typing import NamedTuple
 
 from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import COMMAND, FILE, OF_CONFIGURATION, PACKAGE, Change, attributed
+from ha_report.incident.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
 from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.story.model import FactStep
-from ha_report.incident.tolerances import ABOUT, ONE_UPGRADE
-from ha_report.incident.wording.phrases import date_and_clock, listed
+from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_UPGRADE
+from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.incident.wording.statements import stating
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -55,9 +55,9 @@ def _across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phr
     for same in grouped(
         changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
     ).values():
-        for run in in_runs(same, lambda run, change: abs(change.time_us - run[0].time_us) <= ABOUT):
+        for run in in_runs(same, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
             nodes = listed(change.node for change in run if change.node)
-            yield run, attributed(run[0], nodes) if run[1:] else run[0].sentence
+            yield run, describe_change(run[0], nodes) if run[1:] else run[0].sentence
 
 
 def _facts(incident: Incident, change: Change) -> list[Fact]:
@@ -74,7 +74,7 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     batches: list[_Batch] = []
     latest: dict[tuple[object, ...], _Batch] = {}
     for change in changes:
-        kind = "configuration" if change.kind in OF_CONFIGURATION else change.kind
+        kind = "configuration" if change.kind in CONFIGURATION_KINDS else change.kind
         max_gap_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
         batch = latest.get(key := (kind, change.node, change.user, change.command))
         if batch is None or change.time_us - batch.changes[-1].time_us > max_gap_us:
@@ -102,6 +102,6 @@ def _summary(batch: _Batch) -> Phrase:
 
 
 def _with_time(change: Change, sentence: Phrase) -> Phrase:
-    if change.since_us is None or change.kind not in (*OF_CONFIGURATION, "ticket"):
+    if change.since_us is None or change.kind not in (*CONFIGURATION_KINDS, "ticket"):
         return sentence
-    return Phrase("{change}, at some time since {time}", change=sentence, time=date_and_clock(change.since_us))
+    return Phrase("{change}, at some time since {time}", change=sentence, time=format_date_time(change.since_us))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of, following
 from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
@@ -46,7 +46,11 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
     found = [
         *map(FactBoundary, facts_of(incident, *_ALWAYS_INCLUDED)),
         *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
-        *(boundary for boundary in _resource_boundaries(incident) if serves(incident, boundary.fact.resource or "")),
+        *(
+            boundary
+            for boundary in _resource_boundaries(incident)
+            if is_user_service(incident, boundary.fact.resource or "")
+        ),
         *_node_boundaries(incident),
         *_mode_boundaries(incident),
     ]

@@ -6,8 +6,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.cluster_config.service_names import service_names
 from ha_report.incident.history.last_state import whereabouts
-from ha_report.incident.history.later_recovery import is_overtaken
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.later_recovery import cluster_recovered_after
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes import fence_devices
@@ -16,7 +16,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.tolerances import JUST_BEFORE_TROUBLE
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.times import microseconds
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
@@ -24,7 +24,7 @@ _SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
 
 
 @per_incident
-def of_failure(incident: Incident, failure: Failure) -> Trouble:
+def trouble_of_failure(incident: Incident, failure: Failure) -> Trouble:
     """Return the trouble of a failed operation."""
     reports = lines_of_agent(incident, failure)
     agent = failure.agent or _agent_in(reports)
@@ -65,10 +65,10 @@ def _is_ongoing(incident: Incident, failure: Failure) -> bool:
 
 @per_incident
 def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
-    return {stay.node: stay.begin_us for stay in stays_of(incident, resource)}
+    return {stay.node: stay.begin_us for stay in run_intervals_of(incident, resource)}
 
 
-def of_fencing(
+def trouble_of_fencing(
     incident: Incident,
     reports: Iterable[Event],
     device: str | None,
@@ -94,7 +94,7 @@ def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event])
     return "stonith:fence_ipmilan" if "ipmi" in (device or "").lower() else UNKNOWN_FENCE_AGENT
 
 
-def of_reports(
+def trouble_of_reports(
     incident: Incident,
     kind: TroubleKind,
     reports: Iterable[Event],
@@ -104,7 +104,7 @@ def of_reports(
     """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
     first, *_ = lines = tuple(reports)
     unit = (first.value or "").removesuffix(".service") if first.program == "systemd" else ""
-    is_over = is_overtaken(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
+    is_over = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
     return Trouble(
         kind,
         None,
@@ -114,6 +114,6 @@ def of_reports(
         agent,
         frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
         reports=lines,
-        named={"time": clock(first.time_us), **named},
+        named={"time": format_time(first.time_us), **named},
         lasts=False if is_over else None,
     )

@@ -14,14 +14,14 @@ _MAX_NAMES = 8
 MOST_LISTED = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names
 
 
-def clock(time_us: int | None) -> str:
+def format_time(time_us: int | None) -> str:
     """Return the time of day in UTC: "02:01:35"; outputs show it in the cluster's zone."""
     return Phrase("an unknown time") if time_us is None else TimeWord(time_us)
 
 
-def date_and_clock(time_us: int | None) -> str:
+def format_date_time(time_us: int | None) -> str:
     """Return the date and the time of day: "2026-11-23 02:01:35"."""
-    return clock(None) if time_us is None else TimeWord(time_us, dated=True)
+    return format_time(None) if time_us is None else TimeWord(time_us, dated=True)
 
 
 def plural(number: int, noun: str) -> str:
@@ -47,12 +47,12 @@ def alternatives(names: Iterable[str]) -> str:
     return Phrase("{items} or {final}", items=_commas(distinct[:-1]), final=distinct[-1])
 
 
-def some(names: Sequence[str]) -> str:
+def abbreviated_list(names: Sequence[str]) -> str:
     """Return a list of names for a sentence; a long list ends with "and N more"."""
-    return some_of(names, len(names))
+    return abbreviated_list_of(names, len(names))
 
 
-def some_of(names: Iterable[str], count: int) -> str:
+def abbreviated_list_of(names: Iterable[str], count: int) -> str:
     """Like `abbreviated_list`, for an iterable of `count` names; consumes only the names that it shows."""
     first = list(islice(names, _MAX_NAMES))
     if count <= _MAX_NAMES:
@@ -64,14 +64,14 @@ def _commas(names: Iterable[str]) -> str:
     return reduce(lambda before, name: Phrase("{items}, {item}", items=before, item=name), names)
 
 
-def without_loose_end(value: str) -> str:
+def strip_trailing_punctuation(value: str) -> str:
     """Strip trailing punctuation and an unpaired quote from `value`, so that it fits into a sentence."""
     value = value.strip().rstrip(" .,;:")
     pairs = len(_QUOTE.findall(value)) if value.endswith("'") else value.count(value[-1:])
     return value[:-1].rstrip(" .,;:") if value.endswith(("'", '"')) and pairs % 2 else value
 
 
-def clean(text: str) -> str:
+def join_escaped_lines(text: str) -> str:
     """Return the text that an agent printed, with "; " for the line breaks that the log encodes."""
     return "; ".join(filter(None, map(str.strip, text.replace("#012", r"\n").split(r"\n"))))
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.wording.phrases import some
+from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.translation import Phrase
 
 
@@ -27,7 +27,7 @@ class Slots(NamedTuple):
         times = {"when": self.when, "since": self.since, "length": self.length, "last": self.last}
         return {
             "resources": self.resources,
-            "node": some(self.nodes) or None,
+            "node": abbreviated_list(self.nodes) or None,
             "detail": fact.detail,
             "reason": fact.reason,
             **times,

@@ -10,9 +10,9 @@ from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import ABOUT
+from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording import of_nodes, of_resources
-from ha_report.incident.wording.phrases import some
+from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since_all, when, when_all
 from ha_report.times import TimeWord
@@ -210,7 +210,7 @@ def _is_on_another_node(run: list[list[Fact]], facts: list[Fact]) -> bool:
 
 
 def _is_near(first: Fact, fact: Fact) -> bool:
-    return abs((told_time(fact).time_us or 0) - (told_time(first).time_us or 0)) <= ABOUT
+    return abs((told_time(fact).time_us or 0) - (told_time(first).time_us or 0)) <= APPROXIMATE_TIME
 
 
 def _nodes(facts: Sequence[Fact]) -> tuple[str, ...]:
@@ -239,7 +239,7 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> S
     """Return the words for facts.  A report words each fact, so only those are made that its sentence can have."""
     first, names = facts[0], list(dict.fromkeys(fact.resource for fact in facts if fact.resource))
     length = for_how_long(around_all([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
-    slots = Slots(first, some(names), len(names), _nodes(facts), length=length)
+    slots = Slots(first, abbreviated_list(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots
     last = when_all([fact.end or Bounds() for fact in facts], clock) if first.occurrences > 1 else ""

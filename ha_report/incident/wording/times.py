@@ -7,7 +7,7 @@ from functools import lru_cache
 from ha_report.incident.event_lookups import cluster_events
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.tolerances import ABOUT, CLOCKS, WIDEST_RANGE
+from ha_report.incident.tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 
@@ -35,9 +35,9 @@ def when(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
         return "" if earliest_us is None else Phrase("after {time}", time=clock(earliest_us))
     if earliest_us is None:
         return Phrase("at or before {time}", time=clock(latest_us))
-    if latest_us - earliest_us <= CLOCKS:
+    if latest_us - earliest_us <= CLOCK_SKEW:
         return Phrase("at {clock}", clock=clock(latest_us))
-    if may_round and latest_us - earliest_us <= ABOUT:
+    if may_round and latest_us - earliest_us <= APPROXIMATE_TIME:
         return Phrase("at about {time}", time=clock(latest_us))
     return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
 
@@ -47,9 +47,9 @@ def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
     earliest_us, latest_us = time
     if earliest_us is None or latest_us is None:
         return ""
-    if latest_us - earliest_us <= CLOCKS:
+    if latest_us - earliest_us <= CLOCK_SKEW:
         return Phrase("since {time}", time=clock(latest_us))
-    if may_round and latest_us - earliest_us <= ABOUT:
+    if may_round and latest_us - earliest_us <= APPROXIMATE_TIME:
         return Phrase("since about {time}", time=clock(latest_us))
     if earliest_us and latest_us - earliest_us > WIDEST_RANGE:
         return Phrase(
@@ -63,7 +63,7 @@ def are_apart(times: list[Bounds]) -> bool:
     if len(times) == 1:
         return False
     known = [time.latest_us for time in times if time.latest_us is not None]
-    return len(known) > 1 and max(known) - min(known) > CLOCKS
+    return len(known) > 1 and max(known) - min(known) > CLOCK_SKEW
 
 
 def when_all(times: list[Bounds], clock: Clock) -> str:

@@ -8,8 +8,8 @@ from ha_report.incident.cluster_config.constraint_graph import (
     MINUS_INFINITY,
     constraints,
     constraints_on,
-    holder_names,
     is_of_promotion,
+    name_and_parent_names,
 )
 from ha_report.incident.cluster_config.lookups import TRUE, known_nodes, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of
@@ -74,7 +74,7 @@ def _with_source(reason: Reason, source: Source | Evidence | None) -> Reason:
 
 def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     """Yield the location constraints that ban a resource, or its group or clone, from a node."""
-    names = holder_names(incident, name)
+    names = name_and_parent_names(incident, name)
     for ban in constraints_on(incident, name, "location"):
         if ban.score in MINUS_INFINITY and not is_of_promotion(ban) and _applies(incident, ban, node):
             ancestor = next(resource for resource in ban.resources if resource in names)
@@ -127,7 +127,7 @@ def _fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]
 def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     for count in (
         entry
-        for ancestor in holder_names(incident, name)
+        for ancestor in name_and_parent_names(incident, name)
         for entry in _fail_counts_of(incident).get((ancestor, node), ())
     ):
         is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)

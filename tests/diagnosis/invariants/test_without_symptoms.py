@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report.errors import UserError
-from ha_report.knowledge.base import Site, built_in_symptoms, using
+from ha_report.knowledge.base import Site, built_in_symptoms, using_site
 from tests.support.incidents import SYMPTOMS, copied, diagnosed, errors
 from tests.support.known_failures import listed_in, marks_for
 from tests.support.paths import ROOT, SHARED
@@ -44,7 +44,7 @@ def is_healthy(case):
 
 
 def findings_on(case, site):
-    with using(site), copied(case) as folder:
+    with using_site(site), copied(case) as folder:
         try:
             return diagnosed(folder)
         except UserError:

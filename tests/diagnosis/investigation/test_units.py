@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.model.core import OcfRc
 from ha_report.times import utc
 from tests.diagnosis.investigation.two_nodes import paths
@@ -266,7 +266,7 @@ def test_two_nodes_with_two_causes_get_two_findings(bundle):
 def test_a_unit_is_down_from_when_systemd_saw_it_end(bundle, end):
     log = result(10, "start", "ok") + line(12, end) + result(50, "monitor", "not running")
     with bundle(log.replace("not running", "not running | call=9 key=books_monitor_40000 rc=7")) as incident:
-        assert utc(stays_of(incident, "books")[-1].end_us).second == 12
+        assert utc(run_intervals_of(incident, "books")[-1].end_us).second == 12
 
 
 @pytest.mark.parametrize(

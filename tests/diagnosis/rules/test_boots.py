@@ -11,7 +11,7 @@ from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.story.build_story import steps
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from tests.support.incidents import incident_of, set_date
 
 RUNNING = """\
@@ -230,7 +230,7 @@ def test_the_age_of_a_watcher_that_answered_unhealthy_is_no_silence(read):
 def test_what_ran_on_a_machine_that_nobody_saw_go_down_stopped_when_its_log_ended(read):
     incident = read(RUNNING + BOOT, "")
     stopped = history_of(incident).last("web")["node02"]
-    assert (stopped.state.value, clock(stopped.begin_us)) == ("stopped", "02:01:21")
+    assert (stopped.state.value, format_time(stopped.begin_us)) == ("stopped", "02:01:21")
 
 
 AGAIN = """\

@@ -7,7 +7,7 @@ from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.remaining_effects import is_forgotten
+from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.run_intervals import doubles
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.nodes.departures import departures
@@ -350,7 +350,7 @@ def test_the_outage_of_a_group_begins_with_a_stop_on_request_that_a_failure_prol
 @pytest.mark.parametrize(("later", "is_gone"), [([], False), ([fenced(20, "red", by="blue")], True)])
 def test_a_fencing_erases_the_failures_of_its_node(read, later, is_gone):
     incident = read(start(0), result(10, "stop", 1), *later)
-    assert is_forgotten(incident, failures_of(incident)[0]) is is_gone
+    assert is_cleaned_up(incident, failures_of(incident)[0]) is is_gone
 
 
 @pytest.mark.parametrize(("second", "shown"), [(101, "red"), (1000, "blue")])

@@ -5,7 +5,7 @@ from array import array
 import pytest
 
 from ha_report.incident.lines import quotes
-from ha_report.incident.lines.quotes import Places, Quotes
+from ha_report.incident.lines.quotes import LineOffsets, Quotes
 from ha_report.incident.model.core import Evidence, Source
 
 
@@ -38,7 +38,7 @@ def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypa
     lines = [b"line %d" % number + b"." * (number % 3) + b"\n" for number in range(1, 61)]
     begins = array("q", (sum(map(len, lines[: number - 1])) for number in known))
     (tmp_path / "log").write_bytes(b"".join(lines))
-    places = Places(passed=[(0, 0)], lines=array("q", known), begins=begins, total=60)
+    places = LineOffsets(passed=[(0, 0)], lines=array("q", known), begins=begins, total=60)
     quoting, plain = Quotes({"log": tmp_path / "log"}, {"log": places}), Quotes({"log": tmp_path / "log"})
     for line in (1, 2, 3, 4, 17, 39, 41, 58, 60):
         for before, after in ((0, 0), (3, 3), (30, 2)):
@@ -62,7 +62,7 @@ def test_a_line_that_is_not_there_is_an_empty_quote(quoting):
 def ahead_of(quoting, wanted, file="node01/log"):
     """Return what is at hand of each stretch once all were read ahead."""
     quoting.read_ahead(file, wanted)
-    assert all(quoting.is_at_hand(file, *stretch) for stretch in wanted)
+    assert all(quoting.is_cached(file, *stretch) for stretch in wanted)
     return {(first, last): quoting.around(Source(file, first), 0, last - first) for first, last in wanted}
 
 

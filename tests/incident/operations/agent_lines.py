@@ -1,7 +1,7 @@
 """Events of agents' lines, and of the operations that they may belong to."""
 
 from ha_report.incident.model.core import Event
-from ha_report.incident.operations.assign_agent_lines import attributed
+from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
 
 SECOND = 1_000_000
 BASE = dict.fromkeys(Event._fields) | {
@@ -22,6 +22,6 @@ def run(line, operation, **more):
 
 def of_agent(*changes):
     """Return resource, operation and call of the agent's line among the events."""
-    events = attributed([Event(**BASE | change) for change in changes], AGENTS)
+    events = attribute_agent_lines([Event(**BASE | change) for change in changes], AGENTS)
     [error] = [event for event in events if event.kind == "agent-error"]
     return error.resource, error.operation, error.call

@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.lines.message_clarity import clarity, clearest_message, without_traceback
 from ha_report.incident.model.core import Source
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.operations.failure_wording import answer_text, names_cause, reported_reason
+from ha_report.incident.operations.failure_wording import names_cause, reported_reason, return_code_text
 from ha_report.incident.operations.folded_failures import (
     agent_message,
     failures,
@@ -42,7 +42,7 @@ def messages(incident):
 )
 def test_any_part_of_a_result_is_an_answer(known, text):
     failed = failure(**NO_RESULT | known)
-    assert answer_text(failed) == text
+    assert return_code_text(failed) == text
 
 
 @pytest.mark.parametrize(

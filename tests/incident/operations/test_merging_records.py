@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OperationRecord, Source
-from ha_report.incident.operations.assign_agent_lines import attributed
+from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.incident.operations.execution import RecoveryTimes
 from ha_report.times import SECOND, microseconds
 from tests.incident.operations import agent_lines as lines
@@ -117,4 +117,4 @@ def test_an_error_of_an_agent_is_of_the_run_that_was_begun_last(events, operatio
 def test_a_line_of_a_daemon_gets_no_operation_by_its_pid():
     changes = [lines.run(3, "start", value="212"), {"kind": "quorum", "pid": 212, "line": 9}]
     events = [Event(**lines.BASE | change) for change in changes]
-    assert attributed(events, lines.AGENTS) == events
+    assert attribute_agent_lines(events, lines.AGENTS) == events

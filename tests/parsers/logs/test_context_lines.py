@@ -36,7 +36,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
     events = data.draw(st.dictionaries(st.integers(1, len(lines)), st.integers(0, 12)))
     blocks = blocks_of(lines, ends, data.draw(st.booleans()))
     begins = [sum(len(line) + 1 for line in lines[:number]) for number in range(len(lines))]
-    kept, size, line, at_hand = KeptLines(), 0, 0, {}
+    kept, size, line, cached_lines = KeptLines(), 0, 0, {}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("parsers.logs.context_lines._TAIL", tail)
         patch.setattr("ha_report.files.kept_lines._PIECE", 5)
@@ -45,7 +45,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
             while line < len(lines) and begins[line] < size + len(block):
                 line += 1
                 if line in events:
-                    at_hand[line] = max(begins[line - 1] - (size and max(size - tail, 0)), 0)
+                    cached_lines[line] = max(begins[line - 1] - (size and max(size - tail, 0)), 0)
                     recorder.note(line, begins[line - 1], events[line])
             size += len(block)
     events = {

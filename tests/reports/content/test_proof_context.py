@@ -4,7 +4,7 @@ import gzip
 
 import pytest
 
-from ha_report.incident.lines.quotes import Places, Quotes
+from ha_report.incident.lines.quotes import LineOffsets, Quotes
 from ha_report.incident.model.core import Evidence, InputFile
 from reports.content import context_lines
 from reports.content.context_lines import LONGEST_NEIGHBOUR, MOST_LINES, line_contexts
@@ -124,6 +124,6 @@ def test_a_budget_is_spent_on_what_must_be_read_alone(tmp_path, monkeypatch, pas
     entry = incident(
         [event(849, "x", file="log", line=850)],
         inputs=[InputFile("log", "node01", "x", 900 * 50, 900)],
-        quotes=Quotes({"log": tmp_path / "log"}, {"log": Places(passed)}),
+        quotes=Quotes({"log": tmp_path / "log"}, {"log": LineOffsets(passed)}),
     )
     assert sum(len(found.lines) for found in line_contexts(entry, proof).values()) == lines

@@ -7,7 +7,7 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.wording.phrases import clock, date_and_clock
+from ha_report.incident.wording.phrases import format_date_time, format_time
 from ha_report.translation import Phrase, with_words
 from reports.content.build_report import build_report
 from reports.exports import report_json
@@ -18,7 +18,7 @@ from reports.terminal import full_view
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none
 
 TOKYO = timezone(timedelta(hours=9))
-LATER = NO_ROUTE._replace(title=Phrase("r_ip failed at {time}", time=clock(BEGIN_US)))
+LATER = NO_ROUTE._replace(title=Phrase("r_ip failed at {time}", time=format_time(BEGIN_US)))
 
 
 @pytest.fixture(scope="module")
@@ -56,7 +56,7 @@ def test_a_time_in_a_sentence_is_an_element_with_its_instant(report):
 
 
 def test_no_log_can_take_the_place_of_a_time():
-    text = Phrase("{name} failed at {time}", name="\ue0005\ue001<b>", time=clock(BEGIN_US))
+    text = Phrase("{name} failed at {time}", name="\ue0005\ue001<b>", time=format_time(BEGIN_US))
     assert str(phrase(text)).startswith("\ue0005\ue001&lt;b&gt; failed at <time ")
 
 
@@ -71,7 +71,7 @@ def test_the_headline_stays_the_finding_that_it_was(report):
 
 
 def test_a_time_in_a_sentence_keeps_its_date_and_its_instant():
-    word = pickle.loads(pickle.dumps(date_and_clock(BEGIN_US)))  # noqa: S301 -- made here
+    word = pickle.loads(pickle.dumps(format_date_time(BEGIN_US)))  # noqa: S301 -- made here
     assert (word, word.in_zone(TOKYO)) == ("2026-11-23 02:01:00", "2026-11-23 11:01:00")
 
 

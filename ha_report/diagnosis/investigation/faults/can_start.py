@@ -11,9 +11,9 @@ from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT, clo
 from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import obstacles_of_unit
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parents_of, resource_of, serves
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, is_user_service, parents_of, resource_of
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
@@ -111,8 +111,10 @@ def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> 
 def _agents_of(inquiry: Inquiry, kind: str) -> set[str | None]:
     """Return the agents of the primitives that start before the resource ("order"), or run with it ("colocation")."""
     incident = inquiry.incident
-    others = (name for name in tied_to(incident, kind, inquiry.resource) if name != inquiry.resource)
-    return {agent_type(agent) for name in others if (agent := agent_of(incident, name)) and serves(incident, name)}
+    others = (name for name in linked_resources(incident, kind, inquiry.resource) if name != inquiry.resource)
+    return {
+        agent_type(agent) for name in others if (agent := agent_of(incident, name)) and is_user_service(incident, name)
+    }
 
 
 def _of_parameters(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:

@@ -10,9 +10,9 @@ from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
 from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
 from ha_report.incident.history.last_state import whereabouts
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
@@ -39,7 +39,9 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
     if (provider := provider_of(inquiry.incident, path, name)) is None:
         return TestResult(holds=False)
     words = {"resource": name, "provider": provider.id, "path": path}
-    stays = stays_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
+    stays = (
+        run_intervals_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
+    )
     at = inquiry.trouble.time_us or 0
     there = [
         stay
@@ -142,7 +144,7 @@ def _denied_by_policy(inquiry: Inquiry) -> TestResult:
     lines = system_lines(inquiry.incident, inquiry.node, inquiry.trouble.time_us, pattern) if name else []
     if not lines:
         return TestResult(None)  # most denials are only in the audit log
-    fact = Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
+    fact = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
     return TestResult(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
 
 

@@ -10,16 +10,16 @@ from ha_report.diagnosis.investigation.faults.service_config import number_of, w
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
 from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.cluster_config.service_names import is_one_of, service_names
+from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.model.configuration import ListeningPort
 from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.tolerances import ONE_TRANSITION
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
@@ -86,7 +86,7 @@ def is_on_all_addresses(listener: ListeningPort) -> bool:
 
 
 def _is_own(inquiry: Inquiry, listener: ListeningPort) -> bool:
-    return is_one_of((listener.process or "").lower(), inquiry.service_names)
+    return matches_program_name((listener.process or "").lower(), inquiry.service_names)
 
 
 def _owner(inquiry: Inquiry, listener: ListeningPort) -> str | None:
@@ -102,7 +102,7 @@ def _owners(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
         for configuration in configurations(incident)
         for resource in configuration.resources
         if resource.agent and resource.id != inquiry.resource
-        if is_one_of(process, service_names(incident, resource.id, resource.agent))
+        if matches_program_name(process, service_names(incident, resource.id, resource.agent))
         or resource.parameters.get("port") == str(listener.port)
     }
 
@@ -142,14 +142,14 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
         or is_tied(incident, "order", inquiry.resource, owner)
     ):
         return None
-    stays = (stay for stay in stays_of(incident, owner) if stay.node == host and stay.first.is_exact)
+    stays = (stay for stay in run_intervals_of(incident, owner) if stay.node == host and stay.first.is_exact)
     stay = next((stay for stay in stays if period.begin_us < stay.begin_us < period.end_us + ONE_TRANSITION), None)
     if stay is None:
         return None
     words = {"resource": inquiry.resource, "server": owner, "port": listener.port, "node": host}
     fact = Phrase(
         "{server} listens on port {port}, but its start on {node} ended only at {time}.",
-        time=clock(stay.begin_us),
+        time=format_time(stay.begin_us),
         **words,
     )
     first, then = outermost(incident, owner), outermost(incident, inquiry.resource)

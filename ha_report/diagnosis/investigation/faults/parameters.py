@@ -19,9 +19,9 @@ from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_stay, timeout_ms_in
+from ha_report.incident.operations.run_periods import last_good_run, timeout_ms_in
 from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
@@ -81,7 +81,7 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.resource
     failed_us = inquiry.trouble.time_us and onset_of(incident, resource, inquiry.trouble.time_us)
-    stay = last_good_stay(incident, resource, None, None)
+    stay = last_good_run(incident, resource, None, None)
     if stay is None or failed_us is None:
         return
     for change in changes_of(incident):
@@ -96,7 +96,9 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
         if change.after and not _SECRET.search(name):
             title = Phrase("its parameter {name} was changed to {value}", name=name, value=change.after)
         fact = Phrase(
-            "{resource} has not worked since that change, at {time}.", resource=resource, time=clock(change.time_us)
+            "{resource} has not worked since that change, at {time}.",
+            resource=resource,
+            time=format_time(change.time_us),
         )
         part = inquiry.fact(fact, *change.sources[:1])
         yield Fault(CERTAIN if is_named else LIKELY, name, title, (part,), _undone(incident, change, name))

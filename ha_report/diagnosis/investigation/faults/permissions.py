@@ -13,11 +13,11 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Account, PathStatus
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
-    from_the_top,
     has_fixed_content,
     is_below,
     is_program,
     is_volatile,
+    path_ancestors,
     provider_of,
     rights_of,
     status_of,
@@ -66,7 +66,7 @@ def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | No
 
 def _way(inquiry: Inquiry, path: str) -> list[PathStatus]:
     """Return the parts of a path whose owner and mode are known."""
-    statuses = (status_of(inquiry.incident, inquiry.node, part) for part in from_the_top(path))
+    statuses = (status_of(inquiry.incident, inquiry.node, part) for part in path_ancestors(path))
     return [status for status in statuses if status and status.exists and rights_of(status)]
 
 

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.service_config import service_line
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import is_tied
 from ha_report.incident.cluster_config.lookups import configurations, resource_of
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.configuration import ListeningPort, Route
 from ha_report.incident.model.core import has_name
@@ -139,7 +139,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
         parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
         return Fault(CERTAIN, str(ip), title, parts, fix)
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
-    stays = (stay for stay in stays_of(incident, owner.id) if stay.node == inquiry.node)
+    stays = (stay for stay in run_intervals_of(incident, owner.id) if stay.node == inquiry.node)
     was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
     if was_running or all(is_tied(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
         return None  # no constraint is missing

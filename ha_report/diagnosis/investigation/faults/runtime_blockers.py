@@ -7,7 +7,7 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import machine_facts
-from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import Source, has_name
@@ -70,7 +70,7 @@ def stopped_processes(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield a process of the service that a signal has suspended, if an operation waited for it in vain."""
     machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
     for process in (each for facts in machines for each in facts.processes) if inquiry.trouble.timed_out else ():
-        if process.is_stopped and is_one_of(process.name.lower(), inquiry.service_names):
+        if process.is_stopped and matches_program_name(process.name.lower(), inquiry.service_names):
             words = {"process": process.name, "node": inquiry.node}
             fact = inquiry.fact(Phrase("ps shows {process} in the state T on {node}.", **words), process.source)
             step = Phrase("Find out what suspended {process} on {node}, and then resume it with SIGCONT.", **words)

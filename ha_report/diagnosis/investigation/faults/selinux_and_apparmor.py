@@ -12,11 +12,11 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.node_paths import from_the_top, is_below
+from ha_report.incident.nodes.node_paths import is_below, path_ancestors
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
@@ -61,7 +61,7 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for line in system_lines(inquiry.incident, inquiry.node, trouble.time_us, _DENIED):
         refusal = _refusal(line.text, Source(line.file, line.line))
         thing = next(filter(None, (_named(refusal, message) for message in messages)), None)
-        is_own = is_one_of(refusal.fields.get("comm", "").lower(), trouble.speakers)
+        is_own = matches_program_name(refusal.fields.get("comm", "").lower(), trouble.speakers)
         is_vague = not any(message.paths for message in messages)
         if thing or (is_own and is_vague):
             fault = (_of_apparmor if refusal.access is None else _of_selinux)(inquiry, refusal, thing)
@@ -88,7 +88,7 @@ def _named(refusal: DeniedAccess, message: Message) -> str | None:
     for path in message.paths if name else ():
         if name and name.startswith("/") and name != "/" and (is_below(path, name) or posixpath.dirname(name) == path):
             return name.rstrip("/")
-        if part := next((part for part in reversed(from_the_top(path)) if posixpath.basename(part) == name), None):
+        if part := next((part for part in reversed(path_ancestors(path)) if posixpath.basename(part) == name), None):
             return part
     return None
 

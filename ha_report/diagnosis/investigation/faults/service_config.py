@@ -9,9 +9,9 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.cluster_config.service_names import is_one_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import has_name
 from ha_report.incident.model.node_system import ConfigLine
@@ -19,9 +19,9 @@ from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, sta
 from ha_report.incident.nodes.service_config_differences import LineDifference, config_files, differing_lines, key_of
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
-from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.finding import Part
-from ha_report.incident.wording.phrases import clock, shortened
+from ha_report.incident.wording.phrases import format_time, shortened
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
@@ -66,7 +66,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
         for path in files
         if is_below(path, *folders)
         or path in named
-        or any(is_one_of(part, inquiry.service_names) for part in path.split("/"))
+        or any(matches_program_name(part, inquiry.service_names) for part in path.split("/"))
     }
     own -= _of_other_instances(inquiry, own) - named
     return [line for path, file in files.items() if path in own or (is_alone and not own) for line in file.lines]
@@ -94,7 +94,7 @@ def _words(line: ConfigLine) -> dict[str, object]:
 def old_values(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the lines that still have what a parameter of any resource was until the resource last worked."""
     incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
-    stay = last_good_stay(incident, inquiry.resource, None, None) if lines else None
+    stay = last_good_run(incident, inquiry.resource, None, None) if lines else None
     if stay is None or failed_us is None:
         return
     configured = next(configurations(incident), None)
@@ -123,7 +123,7 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
 
 def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
     """Yield the files with other lines than on a node where the resource has run, first the lines that a message names."""
-    ran = {stay.node for stay in stays_of(inquiry.incident, inquiry.resource)} if paths else set()
+    ran = {stay.node for stay in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
     peer = next((peer for peer in inquiry.peers if peer in ran), None)
     if peer is None:
         return
@@ -256,7 +256,9 @@ def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
         is_sibling = other != path and posixpath.dirname(other) == posixpath.dirname(path) != "/etc"
         if is_sibling and status and (status.modified_us or 0) > inquiry.worked_us:
             sentence = Phrase(
-                "{path}, in the same directory, was written at {time}.", path=other, time=clock(status.modified_us)
+                "{path}, in the same directory, was written at {time}.",
+                path=other,
+                time=format_time(status.modified_us),
             )
             yield inquiry.fact(sentence, status.source)
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between
 from ha_report.incident.incident import Incident, per_incident
@@ -20,7 +20,7 @@ from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import STORAGE_ERROR_NOTICED
-from ha_report.incident.wording.phrases import clock
+from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -105,7 +105,9 @@ def _hanging(
 
 
 def _logged(inquiry: Inquiry, event: Event) -> Part:
-    sentence = Phrase("At {time} the kernel logged: {words}.", time=clock(event.time_us), words=event.text.rstrip(". "))
+    sentence = Phrase(
+        "At {time} the kernel logged: {words}.", time=format_time(event.time_us), words=event.text.rstrip(". ")
+    )
     return inquiry.fact(sentence, Source(event.file, event.line))
 
 
@@ -114,7 +116,7 @@ def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
     incident = inquiry.incident
     paths = (path for message in (*inquiry.messages, *inquiry.context) for path in message.paths)
     found = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
-    found += [resource_of(incident, name) for name in tied_to(incident, "order", inquiry.resource)]
+    found += [resource_of(incident, name) for name in linked_resources(incident, "order", inquiry.resource)]
     return list({each.id: each for each in found if each and agent_type(each.agent) == "Filesystem"}.values())
 
 

@@ -22,7 +22,7 @@ from ha_report.incident.nodes.node_lookups import (
     sysctl_of,
     unit_of,
 )
-from ha_report.incident.nodes.node_paths import from_the_top, is_program, provider_of, status_of, statuses_of
+from ha_report.incident.nodes.node_paths import is_program, path_ancestors, provider_of, status_of, statuses_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -53,7 +53,7 @@ def _was_there(inquiry: Inquiry, status: PathStatus) -> bool:
     """Say whether a path cannot have been created, moved or mounted after the trouble."""
     incident, node = inquiry.incident, inquiry.node
     mount = mount_of(incident, node, status.path)
-    parts = (status_of(incident, node, part) for part in from_the_top(status.path) if part != "/")
+    parts = (status_of(incident, node, part) for part in path_ancestors(status.path) if part != "/")
     before_us = (inquiry.trouble.time_us or 0) - SECOND
     is_old = all(part and part.changed_us is not None and part.changed_us < before_us for part in parts)
     return is_old and mount is not None and mount.directory == posixpath.sep

@@ -27,7 +27,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import (
     addresses,
     interfaces_in_segment,
-    is_gone,
+    monitor_found_stopped,
     needs_route,
     segment_of,
 )
@@ -264,7 +264,9 @@ def no_nic(incident: Incident) -> Iterator[Finding]:
 def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
     first, failures = attempts[0], [attempt.failure for attempt in attempts]
     lost = [
-        other for other in all_failures(incident) if is_gone(other) and start_without_nic(incident, other) in failures
+        other
+        for other in all_failures(incident)
+        if monitor_found_stopped(other) and start_without_nic(incident, other) in failures
     ]
     nic = first.missing_nic or first.nic or "nic"
     shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]

@@ -9,7 +9,13 @@ from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cluster_config.ip_addresses import addresses, is_address, is_gone, other_stopped, sharing
+from ha_report.incident.cluster_config.ip_addresses import (
+    addresses,
+    duplicate_addresses,
+    is_address,
+    monitor_found_stopped,
+    preceding_address_stop,
+)
 from ha_report.incident.cluster_config.lookups import configurations, multi_node_resources, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -38,8 +44,10 @@ def duplicate_address(incident: Incident) -> Iterator[Finding]:
 
     Addresses that were up on both sides of a partition belong to the finding on the partition.
     """
-    shared = {resource.id: address for address, several in sharing(incident).items() for resource in several}
-    for address, several in sharing(incident).items():
+    shared = {
+        resource.id: address for address, several in duplicate_addresses(incident).items() for resource in several
+    }
+    for address, several in duplicate_addresses(incident).items():
         yield from _shared(incident, address, several)
     for failures in related_failures(incident, lambda failure: is_address(failure) and failure.operation == "start"):
         collided = [failure for failure in failures if _collision(incident, failure) and failure.resource not in shared]
@@ -67,7 +75,7 @@ def _shared(incident: Incident, address: str, several: list[ConfiguredResource])
 
 def _by_sharing(incident: Incident, failure: Failure) -> bool:
     """Say whether the failure fits: another resource had the address, or removed it."""
-    return is_gone(failure) or (
+    return monitor_found_stopped(failure) or (
         failure.operation == "start" and not failure.timed_out and _collision(incident, failure)
     )
 
@@ -77,7 +85,9 @@ def _why_shared(
 ) -> Finding:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
     names = {resource.id for resource in several}
-    stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and stop.resource in names]
+    stops = [
+        stop for failure in failures if (stop := preceding_address_stop(incident, failure)) and stop.resource in names
+    ]
     others = listed(resource.id for resource in several if resource.id != failures[0].resource)
     return Finding(
         confidence=CERTAIN if stops else LIKELY,

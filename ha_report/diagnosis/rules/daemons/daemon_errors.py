@@ -113,7 +113,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         time=utc(problem.first_us),
         evidence=(*quotes(incident, proof), *(watchdog[1:] if watchdog else ())),
     )
-    trouble = from_failures.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
+    trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
     leads = (
         Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
         for each in companions

@@ -62,9 +62,9 @@ def _attempt(incident: Incident, fencing: Fencing, device: str | None, broken: t
         *(failure.reason for failure in broken),
         *(each.reason for each in fencing.results if fencing.only_listed),
     ]
-    trouble = from_failures.of_fencing(incident, lines, device, writer, fencing.node, reasons)
+    trouble = from_failures.trouble_of_fencing(incident, lines, device, writer, fencing.node, reasons)
     if not (has_answer(incident, trouble) or broken or timed_out):
-        trouble = from_failures.of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
+        trouble = from_failures.trouble_of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
     return DeviceAttempt(fencing, device, answers, broken, trouble, timed_out)
 
 

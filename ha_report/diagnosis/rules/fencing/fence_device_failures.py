@@ -33,7 +33,7 @@ from ha_report.incident.nodes.fence_devices import (
     words_of_agent,
 )
 from ha_report.incident.nodes.fencing import fencings, worked
-from ha_report.incident.operations.failure_wording import answer_text, failure_title
+from ha_report.incident.operations.failure_wording import failure_title, return_code_text
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -70,11 +70,11 @@ def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Fin
 
 
 def _broken(incident: Incident, failures: list[Failure]) -> Finding:
-    first, trouble = failures[0], from_failures.of_failure(incident, failures[0])
+    first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
         if first.timed_out
-        else Phrase("its agent returned {answer}", answer=answer_text(first))
+        else Phrase("its agent returned {answer}", answer=return_code_text(first))
     )
     words = first.reason or answer_of(trouble)
     slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
@@ -97,7 +97,7 @@ def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
     last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
     later = during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
-    return not has_fenced and any(from_failures.of_failure(incident, failure).lasts for failure in failures)
+    return not has_fenced and any(from_failures.trouble_of_failure(incident, failure).lasts for failure in failures)
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
@@ -152,7 +152,7 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
 
 def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Iterator[Finding]:
     device, request = _device_of(incident, program), _open_request(incident)
-    trouble, target = from_failures.of_fencing(incident, lines, device, node), request and request.node
+    trouble, target = from_failures.trouble_of_fencing(incident, lines, device, node), request and request.node
     if not has_answer(incident, trouble):
         return
     what = (
@@ -225,7 +225,7 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
         reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
-        yield _without_access(incident, event, from_failures.of_fencing(incident, reports, None, event.node))
+        yield _without_access(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))
 
 
 def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Finding:

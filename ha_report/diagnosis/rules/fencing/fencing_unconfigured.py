@@ -41,7 +41,7 @@ from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.facts.episodes import end_of_wait, fact_of_fencing, lasting_absence
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.disabled_periods import DISABLED
-from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
+from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
@@ -59,7 +59,7 @@ from ha_report.incident.operations.failure_wording import where
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -104,7 +104,7 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
         stopped = [name for name in stopped_everywhere(incident) if name not in tried]
         is_all = set(stopped) == {base_name(instance.id) for instance in incident.resources}
-        if stopped and is_all and not any(is_left_alone(incident, name) for name in stopped):
+        if stopped and is_all and not any(is_disabled_or_unmanaged(incident, name) for name in stopped):
             yield _nothing_starts(incident, stopped, proof)
 
 
@@ -248,7 +248,7 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
             "{resources} is not started: fencing is on, and no fence device is configured",
             "{resources} are not started: fencing is on, and no fence device is configured",
             len(stopped),
-            resources=some(stopped),
+            resources=abbreviated_list(stopped),
         ),
         cause=Phrase(
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"

@@ -33,9 +33,15 @@ from ha_report.incident.cluster_config.constraint_graph import (
     LEFT_BY_MOVES,
     MINUS_INFINITY,
     constraints,
-    holder_names,
+    name_and_parent_names,
 )
-from ha_report.incident.cluster_config.lookups import parents_of, properties_of, property_source, serves, states_of
+from ha_report.incident.cluster_config.lookups import (
+    is_user_service,
+    parents_of,
+    properties_of,
+    property_source,
+    states_of,
+)
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.waiting_resources import roots_of
@@ -70,7 +76,7 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[s
             links = (link for root in found.roots for link in links_of(root))
             if any(is_after_failure(link) and link.resource in failed for link in links):
                 continue  # the finding on that failure tells it
-            is_cause = serves(incident, name) and not (found.is_after_failure and failed)
+            is_cause = is_user_service(incident, name) and not (found.is_after_failure and failed)
             if (is_cause and name not in explained) or (is_stated(found) and not found.links):
                 key = tuple((root.kind, root.line, root.node) for root in found.roots)
                 groups.setdefault(key, (found, []))[1].append(name)
@@ -119,7 +125,7 @@ def _summary(incident: Incident, found: Obstacles) -> str:
 
 def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a finding for each resource with constraints left by a manual move, except for the `explained` resources."""
-    holders = {holder for name in explained if name for holder in holder_names(incident, name)}
+    holders = {holder for name in explained if name for holder in name_and_parent_names(incident, name)}
     left: dict[str, list[Constraint]] = {}
     for row in constraints(incident, "location"):
         if (row.id or "").startswith(LEFT_BY_MOVES) and row.node and row.resources and row.resources[0] not in holders:
@@ -155,7 +161,7 @@ def _bans_where_it_runs(incident: Incident, name: str, row: Constraint) -> bool:
     if row.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(row.text) or not statuses(incident):
         return False
     running = (state for state in incident.resources if state.runs and not state.failed and state.node == row.node)
-    return any(name in holder_names(incident, base_name(state.id)) for state in running)
+    return any(name in name_and_parent_names(incident, base_name(state.id)) for state in running)
 
 
 def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.reason_chain.origins import missing_votes
 from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
-from ha_report.incident.cluster_config.lookups import known_nodes, property_source, serves, stack_facts
+from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
@@ -31,7 +31,7 @@ from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
@@ -50,10 +50,12 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - of one node's log nothing follows for the cluster
         return
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
-    down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
+    down = [name for name in stopped_everywhere(incident) if is_user_service(incident, name)]
     yield Finding(
         confidence=CERTAIN,
-        title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=some(nodes)),
+        title=Phrase(
+            "Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=abbreviated_list(nodes)
+        ),
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed."),
         resource=down[0] if down else None,
         claim=Claim(
@@ -129,7 +131,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     if failed:
         again = Phrase(
             "{resources} had failed earlier. Once quorum is back, see the findings below.",
-            resources=some(failed),
+            resources=abbreviated_list(failed),
         )
         cause = Phrase.joined([cause, again])
     confidence = CERTAIN if lines else LIKELY

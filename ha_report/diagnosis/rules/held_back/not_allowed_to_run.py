@@ -44,8 +44,8 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_nodes, unpromotable_replicas
-from ha_report.incident.cluster_config.constraint_graph import Tie, constraints_on
-from ha_report.incident.cluster_config.lookups import serves
+from ha_report.incident.cluster_config.constraint_graph import ConstraintEdge, constraints_on
+from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
@@ -58,7 +58,7 @@ from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.placement.cib_at_time import latest
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -125,7 +125,7 @@ def _stopped(incident: Incident) -> list[str]:
     failed = {name for name in failed if needs_quorum(incident) or not is_held_by_setting(incident, name)}
     names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
     unintended = (name for name in names if name not in stopped_as_configured(incident))
-    return sorted(unintended, key=lambda name: not serves(incident, name))
+    return sorted(unintended, key=lambda name: not is_user_service(incident, name))
 
 
 def _as_configured(incident: Incident) -> Iterator[Finding]:
@@ -158,7 +158,7 @@ def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
     together = notices[0]._replace(
-        title=Phrase("{names} are stopped because target-role is Stopped", names=some(names)),
+        title=Phrase("{names} are stopped because target-role is Stopped", names=abbreviated_list(names)),
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
@@ -167,7 +167,7 @@ def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
     return [*(finding for finding in disabled if finding not in notices), together]
 
 
-def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) -> Finding:
+def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[ConstraintEdge]) -> Finding:
     """Return the finding on a disabled resource: an error if others wait for it, or if nothing else runs."""
     dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
     names = [name, *(tie.dependent for tie in ties)]
@@ -181,7 +181,9 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
         why, cause = Phrase("{name}, which must run first, is stopped", name=name), Phrase.joined(sentences)
         evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
         return not_started(incident, [tie.dependent for tie in dependents], why, cause, evidence, setting.remedy)
-    served = {base_name(instance.id) for instance in incident.resources if serves(incident, base_name(instance.id))}
+    served = {
+        base_name(instance.id) for instance in incident.resources if is_user_service(incident, base_name(instance.id))
+    }
     is_at_rest = {node.state for node in incident.nodes} == {"maintenance"}  # which says more than any one resource
     if not setting.is_disabled or (served <= set(stopped_everywhere(incident)) and not is_at_rest):
         cause = Phrase("Somebody set this. No operation failed.")
@@ -193,7 +195,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
             "{names} is stopped because {why}",
             "{names} are stopped because {why}",
             len(names),
-            names=some(names),
+            names=abbreviated_list(names),
             why=setting.why,
         ),
         cause=Phrase("An administrator stopped it; nothing failed."),
@@ -217,9 +219,11 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         return
     is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
     what = (
-        Phrase("Nothing is running: {resources} are stopped", resources=some(stopped))
+        Phrase("Nothing is running: {resources} are stopped", resources=abbreviated_list(stopped))
         if is_everything and len(stopped) > 1
-        else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=some(stopped))
+        else Phrase.counted(
+            "{resources} is stopped", "{resources} are stopped", len(stopped), resources=abbreviated_list(stopped)
+        )
     )
     cause, lines = _hint(incident, stopped[0])
     yield Finding(

@@ -19,7 +19,7 @@ from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unmonitored_services import DeadService, dead_services
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.incident.wording.statements import holds
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
@@ -114,7 +114,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             "{resources} is down and is not being restarted: the whole cluster is in maintenance",
             "{resources} are down and are not being restarted: the whole cluster is in maintenance",
             len(down),
-            resources=some(down),
+            resources=abbreviated_list(down),
         )
         if down
         else Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")

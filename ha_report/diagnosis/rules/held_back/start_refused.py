@@ -10,7 +10,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CERTAIN, Confidence
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -62,7 +62,7 @@ def _headline(names: Sequence[str], why: str) -> str:
             resources=resources,
             why=why,
         )
-        for resources in (some(names), listed(names, 3), listed(names, 1))
+        for resources in (abbreviated_list(names), listed(names, 3), listed(names, 1))
     ]
     return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))
 

@@ -14,11 +14,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import (
     BY_DRBD,
     MINUS_INFINITY,
+    constraint_edges,
     constraints,
     constraints_on,
-    holder_names,
     is_of_promotion,
-    ties,
+    name_and_parent_names,
 )
 from ha_report.incident.cluster_config.lookups import configurations, is_promotable, parents_of, primitives_in
 from ha_report.incident.event_lookups import quotes
@@ -153,7 +153,9 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
 
 def _is_bound_to_down(incident: Incident, names: set[str], failed: set[str]) -> bool:
     """Say whether the clone may be promoted only beside a resource that failed or is banned, and is down."""
-    colocations = (tie for tie in ties(incident) if tie.kind == "colocation" and tie.constraint and tie.is_mandatory)
+    colocations = (
+        tie for tie in constraint_edges(incident) if tie.kind == "colocation" and tie.constraint and tie.is_mandatory
+    )
     beside = [tie.needed for tie in colocations if tie.dependent in names]
     bound = {*beside, *(inner for name in beside for inner in primitives_in(incident, name))}
     return any(is_down_now(incident, name) for name in bound & failed) or not bound.isdisjoint(not_listed(incident))
@@ -210,15 +212,19 @@ def _name_of_all(instance: ResourceState) -> str:
 
 def _follows(incident: Incident, name: str, clone: str) -> bool:
     """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
-    names = holder_names(incident, name)
-    of_roles = ({tie.dependent, tie.needed} for tie in ties(incident) if tie.kind == "colocation" and tie.is_of_role)
+    names = name_and_parent_names(incident, name)
+    of_roles = (
+        {tie.dependent, tie.needed}
+        for tie in constraint_edges(incident)
+        if tie.kind == "colocation" and tie.is_role_specific
+    )
     return any(clone in pair and pair & names for pair in of_roles)
 
 
 def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield the stopped resources that may run only while this cluster has a ticket."""
     for constraint in constraints(incident, "ticket"):
-        names = [name for name in stopped if holder_names(incident, name) & set(constraint.resources)]
+        names = [name for name in stopped if name_and_parent_names(incident, name) & set(constraint.resources)]
         if not names:
             continue
         found = _TICKET.search(constraint.text)

@@ -17,11 +17,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import collected_nodes, configurations
 from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.history.later_recovery import (
+    cluster_recovered_after,
     end_of_set_up,
     is_about_unnamed_dc,
     is_node_accounted_for,
     is_of_set_up,
-    is_overtaken,
 )
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -79,7 +79,10 @@ def _stands(incident: Incident, event: Event) -> bool:
     if is_about_other_unit(incident, event.program, event.text) and not _is_all_there_is(incident, event):
         return False
     source = Source(event.file, event.line)
-    return not (is_overtaken(incident, source, event.time_us, event.resource) or is_node_accounted_for(incident, event))
+    return not (
+        cluster_recovered_after(incident, source, event.time_us, event.resource)
+        or is_node_accounted_for(incident, event)
+    )
 
 
 def _is_all_there_is(incident: Incident, event: Event) -> bool:
@@ -106,7 +109,7 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         time=utc(event.time_us),
         evidence=quotes(incident, events[:_QUOTED]),
     )
-    trouble = from_failures.of_reports(incident, TroubleKind.MESSAGE, events[:_QUOTED], names)
+    trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_QUOTED], names)
     explanation = explain(
         incident, trouble, hypothesis_of(draft), FoundSymptom(row, {}, agent_known=False, message=event.text)
     )

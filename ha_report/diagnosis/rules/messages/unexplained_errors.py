@@ -14,8 +14,8 @@ from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLI
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import meaning_of
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
-from ha_report.incident.history.later_recovery import end_of_set_up, has_worked, is_of_set_up, is_overtaken
+from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
+from ha_report.incident.history.later_recovery import cluster_recovered_after, end_of_set_up, has_worked, is_of_set_up
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
@@ -25,7 +25,7 @@ from ha_report.incident.operations.folded_failures import agent_message, failure
 from ha_report.incident.operations.reported_failures import events_with_results
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.troubles.model import Trouble, TroubleKind
-from ha_report.incident.wording.phrases import clean, listed
+from ha_report.incident.wording.phrases import join_escaped_lines, listed
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
@@ -95,7 +95,11 @@ def _line_of(event: Event, writer: str | None) -> PastedLine:
 def _open(incident: Incident, complaints: Sequence[_Complaint]) -> list[PastedLine]:
     """Return the lines after which the cluster did not recover; what succeeded is no problem."""
     gathered = (each.first for each in complaints[:_SHOWN] if each.first.line.file in incident.gathered)
-    lines = (line for line in gathered if not is_overtaken(incident, line.source, line.event and line.event.time_us))
+    lines = (
+        line
+        for line in gathered
+        if not cluster_recovered_after(incident, line.source, line.event and line.event.time_us)
+    )
     answered = {base_name(event.resource) for event in events_with_results(incident) if event.resource}
     # Plugins of fence devices do not say whose they are.
     return [
@@ -173,7 +177,7 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
 
 def _is_of_problem(event: Event, reported: list[Symptom]) -> bool:
     """Say whether a message is another wording of a symptom that is `reported` for its node, or follows from one."""
-    known = symptom_of(event.program, event.text[:LONGEST]) if reported else None
+    known = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH]) if reported else None
     return known is not None and any(row is known[0] or explains(row, known[0]) for row in reported)
 
 
@@ -193,7 +197,10 @@ def _is_grave(event: Event) -> bool:
 
 def _message_of(event: Event) -> str:
     words = agent_message(event) if event.kind.startswith("agent-") else event.text
-    return without_traceback(_FUNCTION.sub("", clean(words))).strip() or clean(event.text).strip()
+    return (
+        without_traceback(_FUNCTION.sub("", join_escaped_lines(words))).strip()
+        or join_escaped_lines(event.text).strip()
+    )
 
 
 def _shape(event: Event) -> str:

@@ -34,13 +34,13 @@ from ha_report.incident.facts.network_episodes import (
     plans_to_leave,
 )
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.later_recovery import is_overtaken
+from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import label_of, name_of, node_names
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -77,7 +77,7 @@ def _is_explained(incident: Incident, link: Fact) -> bool:
     if link.time_us is not None:
         return is_part_of_departure(incident, link)
     others = events_of(incident, "node-left-unclean", "stack-stopping", "stack-stopped", "stack-started")
-    return bool(others or departures(incident)) or is_overtaken(incident, link.sources[0], None)
+    return bool(others or departures(incident)) or cluster_recovered_after(incident, link.sources[0], None)
 
 
 def _interface_down(incident: Incident) -> Iterator[Finding]:
@@ -276,7 +276,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
 def planned_moves(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
     """Yield what the scheduler decided about a node that had lost a network.  Only facts say what really moved."""
     if plans := plans_to_leave(incident, node, time_us):
-        names = some(list(dict.fromkeys(plan.resource or "" for plan in plans)))
+        names = abbreviated_list(list(dict.fromkeys(plan.resource or "" for plan in plans)))
         sentence = Phrase(
             "The scheduler then decided to move {resources} away from {node}.", resources=names, node=node
         )

@@ -17,7 +17,7 @@ from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
-from ha_report.incident.cluster_config.lookups import property_source, serves
+from ha_report.incident.cluster_config.lookups import is_user_service, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.facts.all_facts import of_resource
 from ha_report.incident.facts.episodes import episodes
@@ -39,7 +39,7 @@ from ha_report.incident.nodes.conflicting_memberships import both_run_resources,
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, paused, stall_of
+from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, milliseconds, paused, stall_of, stalled_reporter
 from ha_report.incident.results.finding import Claim, Finding, Topic
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -167,7 +167,7 @@ def _unreachable(incident: Incident) -> Iterator[Finding]:
 
 def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
-    stopped = [resource for resource in stopped_everywhere(incident) if serves(incident, resource)]
+    stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
     outages = (fact for resource in stopped for fact in of_resource(incident, resource, FactKind.DOWN) if fact.lasts)
     return Finding(
         severity="error" if stopped else "warning",
@@ -242,7 +242,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
     reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
     long = [event for event in reported if milliseconds(event) >= PAUSE_MS]
     lost = departures(incident) if long else ()
-    stalls = (blind_observer(incident, each) or stall_of(incident, each.node, each.time_us) for each in lost)
+    stalls = (stalled_reporter(incident, each) or stall_of(incident, each.node, each.time_us) for each in lost)
     known = {stall.node for stall in stalls if stall and stall.node}  # part of the finding on that loss
     for node in dict.fromkeys(event.writer for event in long if event.writer not in known):
         events = [event for event in long if event.writer == node]

@@ -27,10 +27,10 @@ from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import (
     agent_of,
     agent_type,
+    is_user_service,
     multi_node_resources,
     parameters_of,
     property_source,
-    serves,
 )
 from ha_report.incident.event_lookups import distinct_events, quotes
 from ha_report.incident.facts.all_facts import facts_of, of_resource
@@ -55,7 +55,7 @@ from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.incident.nodes.stalls import SECOND_MS, milliseconds, paused
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.incident.wording.phrases import listed, some
+from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -221,7 +221,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
-    down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
+    down = [name for name in stopped if is_user_service(incident, name) and is_down_now(incident, name)]
     title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_why_separate(separated))
     states = [
         *facts_of(incident, FactKind.NO_QUORUM),
@@ -306,9 +306,13 @@ def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
     ]
     twice = set.intersection(*sides) if len(sides) == len(separated.nodes) else set()
     names = sorted(
-        name for name in map(base_name, twice) if serves(incident, name) and name not in multi_node_resources(incident)
+        name
+        for name in map(base_name, twice)
+        if is_user_service(incident, name) and name not in multi_node_resources(incident)
     )
-    return Phrase("This is a split brain: both nodes run {resources}.", resources=some(names)) if names else ""
+    return (
+        Phrase("This is a split brain: both nodes run {resources}.", resources=abbreviated_list(names)) if names else ""
+    )
 
 
 def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:

@@ -12,7 +12,7 @@ from ha_report.incident.model.configuration import CollectedNode
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import joint_memberships
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import CLOCKS, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
+from ha_report.incident.tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.incident.wording.phrases import plural
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import SECOND, utc
@@ -85,7 +85,7 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
         is_ahead = (
             min(of_pair) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
         )  # or only slow
-        if len(of_pair) >= _LEAST and (middle < -CLOCKS or is_ahead):
+        if len(of_pair) >= _LEAST and (middle < -CLOCK_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
             yield Finding(
                 severity="warning",

@@ -29,7 +29,7 @@ from ha_report.incident.history.reboot_causes import BootEnd, Request, ShutdownK
 from ha_report.incident.history.remaining_effects import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
@@ -169,7 +169,9 @@ def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Ite
     """Yield who asked for a boot, and the line on a unit that was masked or disabled just before."""
     if request:
         for line in system_lines(incident, boot.node, request.time_us, _SWITCHED_OFF)[:1]:
-            yield Part(Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=words_of(line)), (line,))
+            yield Part(
+                Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=without_header(line)), (line,)
+            )
     if request and request.reason:
         sentence = Phrase("The reason for the boot: {why}.", why=request.reason)
         yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))

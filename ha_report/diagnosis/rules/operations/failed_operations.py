@@ -24,12 +24,12 @@ from ha_report.diagnosis.rules.operations.silent_agents import failed_alike, mea
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text, where
 from ha_report.incident.operations.folded_failures import failures, is_complete
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Claim, Depth, Finding
-from ha_report.incident.tolerances import CLOCKS, STOP_AFTER_DEMOTE
+from ha_report.incident.tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
@@ -89,7 +89,7 @@ def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
         and (
             failure.time_us is None
             or first.time_us is None
-            or -CLOCKS <= failure.time_us - first.time_us <= STOP_AFTER_DEMOTE
+            or -CLOCK_SKEW <= failure.time_us - first.time_us <= STOP_AFTER_DEMOTE
         )
         and (failure.rc == OcfRc.RUNNING_PROMOTED or failure.operation == "demote")
     ]
@@ -239,14 +239,14 @@ def _result(failure: Failure) -> str:
     if failure.operation == "start" and failure.rc == OcfRc.NOT_RUNNING:
         return Phrase("it was not running right after its start")
     if failure.has_result:
-        return Phrase("its agent returned {answer}", answer=answer_text(failure))
+        return Phrase("its agent returned {answer}", answer=return_code_text(failure))
     return Phrase("its result is not known")
 
 
 def _without_line(incident: Incident, failure: Failure) -> str:
     return (
         ""
-        if leads_of(incident, from_failures.of_failure(incident, failure))
+        if leads_of(incident, from_failures.trouble_of_failure(incident, failure))
         else Phrase("No line in these files shows why.")
     )
 
@@ -254,10 +254,10 @@ def _without_line(incident: Incident, failure: Failure) -> str:
 def _returned(failure: Failure, reason: str | None) -> str:
     """Return the sentence on the agent's return code."""
     if not reason:
-        return Phrase("The agent returned {answer} without a reason.", answer=answer_text(failure))
+        return Phrase("The agent returned {answer} without a reason.", answer=return_code_text(failure))
     if failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
         return ""
-    return Phrase("The agent returned {answer}.", answer=answer_text(failure))
+    return Phrase("The agent returned {answer}.", answer=return_code_text(failure))
 
 
 def _look_closer(incident: Incident, failure: Failure) -> Iterator[str]:

@@ -65,7 +65,7 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     )
     if reason.confidence == CERTAIN or not failed.complaints:
         return draft
-    trouble = from_failures.of_reports(
+    trouble = from_failures.trouble_of_reports(
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
     )
     frame = FindingFrame(

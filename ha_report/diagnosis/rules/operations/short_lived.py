@@ -104,7 +104,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
     forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
-    trouble = from_failures.of_failure(incident, failures[0])
+    trouble = from_failures.trouble_of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
     search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(

@@ -22,13 +22,13 @@ from ha_report.incident.event_lookups import file_rank, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, base_name
-from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text, where
 from ha_report.incident.operations.folded_failures import failures, is_complete
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FAILURES_TOGETHER
-from ha_report.incident.wording.phrases import some_of
+from ha_report.incident.wording.phrases import abbreviated_list_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
@@ -152,7 +152,7 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=failure_title(
-            failures, Phrase("its agent returned {answer} without a message", answer=answer_text(first))
+            failures, Phrase("its agent returned {answer} without a message", answer=return_code_text(first))
         ),
         cause=Phrase(
             "The executor's log shows the run{process}, but no message or output from the agent.",
@@ -322,5 +322,5 @@ def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]
             if not near[gone]:
                 del near[gone]
         if len(near) > 1:
-            found[failure] = some_of((name for name in near if name != failure.resource), len(near) - 1)
+            found[failure] = abbreviated_list_of((name for name in near if name != failure.resource), len(near) - 1)
     return found

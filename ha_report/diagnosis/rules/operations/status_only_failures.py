@@ -16,7 +16,7 @@ from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import lines_marking
 from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.operations.agent_log import words_in
+from ha_report.incident.operations.agent_log import agent_line_message
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
@@ -39,8 +39,8 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         name, node = base_name(start.resource or ""), start.node or start.writer
         words = {"resource": name, "node": node, "seconds": length_us // SECOND}
         after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
-        lines = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
-        said = [(line, words_in(line)) for line in lines]
+        lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
+        said = [(line, agent_line_message(line)) for line in lines]
         yield Finding(
             confidence=CAUSE_UNKNOWN,
             title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),

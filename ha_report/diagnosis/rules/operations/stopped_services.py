@@ -20,12 +20,17 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, Change
-from ha_report.incident.cluster_config.ip_addresses import is_address, is_gone, other_stopped, sharing
+from ha_report.incident.cluster_config.ip_addresses import (
+    duplicate_addresses,
+    is_address,
+    monitor_found_stopped,
+    preceding_address_stop,
+)
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.core import Event, Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure_wording import reported_reason, where
@@ -60,7 +65,9 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
 
     The recurring monitor returns 7 (not running), and the cluster had not stopped the resource before.
     """
-    for failures in related_failures(incident, lambda failure: is_gone(failure) and _is_address(incident, failure)):
+    for failures in related_failures(
+        incident, lambda failure: monitor_found_stopped(failure) and _is_address(incident, failure)
+    ):
         if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
             yield finding_from(incident, failures, _address(incident, failures))
 
@@ -68,7 +75,9 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
 @rule("service-died")
 def service_died(incident: Incident) -> Iterator[Finding]:
     """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
-    for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):
+    for failures in related_failures(
+        incident, lambda failure: monitor_found_stopped(failure) and not _is_address(incident, failure)
+    ):
         first = failures[0]
         if not (first.is_remote_connection or first.is_fence_device or _was_stopped(incident, first)):
             yield from findings_on(incident, failures, partial(_service, incident))
@@ -114,14 +123,16 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = (parameters_of(incident, first.resource) or {}).get("ip")
     last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
-    shared = any(resource.id == first.resource for several in sharing(incident).values() for resource in several)
+    shared = any(
+        resource.id == first.resource for several in duplicate_addresses(incident).values() for resource in several
+    )
     node = listed(failure.node or Phrase("its node") for failure in failures)
     removed = Phrase(
         "The cluster had started it and did not stop it. An administrator or another program on {node} removed it.",
         node=node,
     )
     doubts = [*_other_reasons(incident, first, address, node)]
-    said = [Phrase("At that time the log says: {line}.", line=words_of(line)) for line in lines[:1]]
+    said = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
     return Finding(
         confidence=CERTAIN if last is not None and not (doubts or shared) else LIKELY,
         title=Phrase(
@@ -131,7 +142,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
             address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
         ),
         cause=Phrase.joined([removed, *doubts, *said]),
-        evidence=(*quotes(incident, [last, other_stopped(incident, first)]), *lines),
+        evidence=(*quotes(incident, [last, preceding_address_stop(incident, first)]), *lines),
         remedy=(
             Phrase(
                 "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
@@ -166,7 +177,7 @@ def _other_reasons(incident: Incident, failure: Failure, address: str | None, no
     attempt = attempt_of(incident, failure)
     if attempt.kind == "no-interface" and attempt.nic:
         yield Phrase("{node} no longer has the interface {nic}.", node=node, nic=attempt.nic)
-    if stopped := other_stopped(incident, failure):
+    if stopped := preceding_address_stop(incident, failure):
         yield Phrase(
             "Just before, the cluster stopped {other} there. This address may have been removed together with that one.",
             other=stopped.resource,
@@ -175,7 +186,7 @@ def _other_reasons(incident: Incident, failure: Failure, address: str | None, no
 
 def _service(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    trouble = from_failures.of_failure(incident, first)
+    trouble = from_failures.trouble_of_failure(incident, first)
     last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
     of_service = [
         line for line in near if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
@@ -196,7 +207,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),
-                Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
+                Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
                 if lines
                 else ""
                 if request or command or leads_of(incident, trouble)

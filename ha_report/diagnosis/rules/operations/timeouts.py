@@ -18,7 +18,7 @@ from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.operations.agent_log import last_lines, words_in
+from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
 from ha_report.incident.operations.folded_failures import sources_of
 from ha_report.incident.operations.model import Failure
@@ -56,13 +56,13 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
-    trouble = from_failures.of_failure(incident, first)
+    trouble = from_failures.trouble_of_failure(incident, first)
     in_vain = is_stuck(incident, trouble)
     busy = [] if in_vain else logged_for_run(incident, first, "load-high")
     load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
     progress = None if in_vain else last_progress(incident, trouble)
     places = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
-    logged = [line for place in places for line in last_lines(incident, first.resource, place)][-2:]
+    logged = [line for place in places for line in agent_lines_before_result(incident, first.resource, place)][-2:]
     has_clue = bool(reason or busy or leads_of(incident, trouble))
     working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
@@ -110,7 +110,7 @@ def _last_messages(logged: list[Evidence]) -> Phrase:
     """Return the sentence on what the agent logged last before the timeout."""
     if not logged:
         return Phrase("No line in these files shows what the agent was waiting for.")
-    messages = Phrase.joined([words_in(line).rstrip(".") for line in logged], "; ")
+    messages = Phrase.joined([agent_line_message(line).rstrip(".") for line in logged], "; ")
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 

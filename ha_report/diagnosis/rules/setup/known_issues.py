@@ -20,7 +20,7 @@ from ha_report.knowledge.affected_versions import (
     is_package_version,
     issues_of,
     program_of,
-    remaining,
+    remaining_issues,
 )
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
@@ -143,7 +143,7 @@ def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
     program, release = issues[0].program, best_release(issues, version)
     if release is None:
         return _without_update(issues, version)
-    left = ", ".join(issue.cve or issue.id for issue in remaining(issues, release))
+    left = ", ".join(issue.cve or issue.id for issue in remaining_issues(issues, release))
     unfixed = Phrase("Upstream has no fix for {issues} in that release.", issues=left) if left else ""
     return Phrase.joined([_update_to(program, release), unfixed])
 

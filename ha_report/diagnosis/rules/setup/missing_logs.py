@@ -12,7 +12,7 @@ from ha_report.incident.nodes.membership_changes import other_names
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import LOG_LAG
-from ha_report.incident.wording.phrases import clock, listed, plural
+from ha_report.incident.wording.phrases import format_time, listed, plural
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number
 from ha_report.times import utc
@@ -60,7 +60,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                 Phrase(
                     "The logs from {node} do not cover {time}, when {resource} failed",
                     node=failure.node,
-                    time=clock(failure.time_us),
+                    time=format_time(failure.time_us),
                     resource=failure.resource,
                 ),
                 _why_not_covered(files, failure.time_us),
@@ -100,8 +100,10 @@ def _covers(files: list[InputFile], time_us: int) -> bool:
 def _why_not_covered(files: list[InputFile], time_us: int) -> str:
     """Return where the logs end or begin; whether a window, a rotation or damage cut them, they do not show."""
     if ends := [file.last_time_us for file in files if file.last_time_us and file.last_time_us < time_us]:
-        return Phrase("They break off at {time}, so the lines that show the reason are missing.", time=clock(max(ends)))
-    begin = clock(min(file.first_time_us or 0 for file in files))
+        return Phrase(
+            "They break off at {time}, so the lines that show the reason are missing.", time=format_time(max(ends))
+        )
+    begin = format_time(min(file.first_time_us or 0 for file in files))
     return Phrase("They begin only at {time}, so the lines that show the reason are missing.", time=begin)
 
 

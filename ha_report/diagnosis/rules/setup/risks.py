@@ -64,7 +64,7 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
     late -= {  # more time would not have helped these
         (failure.resource, failure.operation)
         for failure in failures(incident)
-        if failure.timed_out and has_given_up(incident, from_failures.of_failure(incident, failure))
+        if failure.timed_out and has_given_up(incident, from_failures.trouble_of_failure(incident, failure))
     }
 
     def bears(fault: Violation) -> bool:

@@ -14,7 +14,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import packages_of
 from ha_report.incident.nodes.service_needs import certificates_of
-from ha_report.incident.wording.phrases import date_and_clock
+from ha_report.incident.wording.phrases import format_date_time
 from ha_report.translation import Phrase
 
 _SYNTAX_RULES = {
@@ -129,7 +129,7 @@ def _odd_pairs(service: SpareComparison) -> Iterator[Fault]:
 def _expired(service: SpareComparison) -> Iterator[Fault]:
     for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
         if end_us < (service.incident.window_us[1] or 0):
-            words = {"path": path, "time": date_and_clock(end_us), **service.nodes}
+            words = {"path": path, "time": format_date_time(end_us), **service.nodes}
             sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
             step = Phrase("Install a valid certificate with its key on {node}.", **words)
             yield service.fault("expired", path, sentence, [source], step, is_certain=False)

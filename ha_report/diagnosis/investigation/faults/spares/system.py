@@ -9,10 +9,10 @@ from ha_report.diagnosis.investigation.faults.packages_and_accounts import creat
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.files.needed_paths import PATH_KINDS
-from ha_report.incident.cluster_config.constraint_graph import tied_to
+from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
-from ha_report.incident.cluster_config.service_names import is_one_of, service_names
+from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Account, SystemSetting
 from ha_report.incident.nodes.need_tests import Ownership, are_needs_tested, need_tests_on
@@ -93,7 +93,7 @@ def _shares_files(inquiry: Inquiry, account: Account) -> bool:
     if are_needs_tested(incident, resource, home, inquiry.node):
         is_owner = any(row.owner == account.name or row.group in account.groups[:1] for row in _shared_data(inquiry))
         return is_owner or bool(needs_of(incident, home, resource, "remote"))
-    tied = (name for kind in ("order", "colocation") for name in tied_to(incident, kind, resource))
+    tied = (name for kind in ("order", "colocation") for name in linked_resources(incident, kind, resource))
     has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(incident, inquiry.node).mounts)
     return has_nfs or not _SHARED_DATA.isdisjoint(agent_type(agent_of(incident, name)) for name in tied)
 
@@ -164,7 +164,9 @@ def _security(inquiry: Inquiry) -> Iterator[Fault]:
     good = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
     names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
     for own in system_of(inquiry.incident, inquiry.node).security_modes:
-        applies = own.name == "SELinux" or is_one_of(own.name.removeprefix("AppArmor ").rpartition("/")[2], names)
+        applies = own.name == "SELinux" or matches_program_name(
+            own.name.removeprefix("AppArmor ").rpartition("/")[2], names
+        )
         other = good.get(own.name)
         if applies and other and own.value.startswith("enforc") and not other.value.startswith("enforc"):
             differs = inquiry.difference(_other_setting(inquiry, own, other), own.source, other.source)

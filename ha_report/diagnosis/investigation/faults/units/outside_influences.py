@@ -25,7 +25,7 @@ from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_on
 from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
 from ha_report.incident.troubles.model import TimeRange
-from ha_report.incident.wording.phrases import clock, some
+from ha_report.incident.wording.phrases import abbreviated_list, format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -139,7 +139,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     )
     if not waited:
         return None
-    words = {"units": some(sorted(waited)), "resource": inquiry.resource}
+    words = {"units": abbreviated_list(sorted(waited)), "resource": inquiry.resource}
     why = Phrase(
         "A unit is inactive while its start waits for other units. Pacemaker before 2.1.10 and 3.0.1 takes that for a failure."
     )
@@ -151,7 +151,9 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     ]
     if own:
         parts.append(
-            inquiry.fact(Phrase("systemd began to start it at {time}.", time=clock(own[1].time_us)), own[1].source)
+            inquiry.fact(
+                Phrase("systemd began to start it at {time}.", time=format_time(own[1].time_us)), own[1].source
+            )
         )
     step = Phrase(
         "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.", **words

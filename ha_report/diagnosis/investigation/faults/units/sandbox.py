@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, 
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import first_missing, mount_of
-from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
+from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.unit_setup import paths_in
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
@@ -182,7 +182,7 @@ def hidden_path(case: UnitInquiry, path: str, confidence: Confidence) -> Fault |
     if setting is None or is_below(path, *_LEFT):
         return None
     gap = first_missing(case.inquiry.incident, case.node, path)
-    if gap and (gap.path != path or setting.name.startswith("Private") or len(from_the_top(path)) == 1):
+    if gap and (gap.path != path or setting.name.startswith("Private") or len(path_ancestors(path)) == 1):
         return None
     title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)
     return case.fault(confidence, title, setting, case.undo(setting))

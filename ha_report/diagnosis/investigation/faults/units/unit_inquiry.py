@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin
-from ha_report.incident.history.run_intervals import stays_of
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import hosts_near, lines_between
@@ -124,7 +124,7 @@ class UnitInquiry(NamedTuple):
     def _ran_us(self, node: str | None) -> int:
         """Return when the last run began that came before the trouble and lasted: on a node, or with None on any."""
         until_us = self.inquiry.trouble.time_us or 0
-        stays = stays_of(self.inquiry.incident, self.inquiry.resource)
+        stays = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
         lasting = (stay for stay in stays if min(stay.end_us or until_us, until_us) - stay.begin_us > UNIT_WORKED)
         return max((stay.begin_us for stay in lasting if node in (None, stay.node)), default=0)
 
