@@ -34,12 +34,11 @@ class Diagnosis(NamedTuple):
 
 
 def _all_rules() -> tuple[Rule, ...]:
-    """Return the rules of all modules below `rules/`, in the order of the modules' own names; the general ones last."""
+    """Return the rules of all modules below `rules/`, by id.  The earlier rule wins a tie, so general rules and advice come last."""
     package = ha_report.diagnosis.rules
     modules = (found.name for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."))
-    names = sorted(modules, key=lambda name: name.rpartition(".")[2])
-    found = (value for name in names for value in vars(import_module(name)).values() if isinstance(value, Rule))
-    return tuple(sorted(dict.fromkeys(found), key=lambda rule: rule.general))
+    found = (value for name in modules for value in vars(import_module(name)).values() if isinstance(value, Rule))
+    return tuple(sorted(dict.fromkeys(found), key=lambda rule: (rule.depth is Depth.ADVICE, rule.general, rule.id)))
 
 
 _RULES = _all_rules()
