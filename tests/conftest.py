@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import zlib
 from collections import Counter
 from pathlib import Path
 from typing import NamedTuple
@@ -116,6 +117,7 @@ SUITE_OF_FIXTURE = {
     "lab_eras": "lab",
     "scheduler_cases": "scheduler",
 }
+CASE_GROUPS = 60  # of a few seconds each, so that all processes end at about the same time
 BEHIND_CLUSTERS = 4  # niceness
 LEFT_OUT = pytest.StashKey[Counter]()  # reason -> number of tests
 
@@ -210,7 +212,22 @@ def ordinary_user(monkeypatch):
         os.seteuid(0)
 
 
+@pytest.fixture(scope="session")
+def latest_case():
+    from tests.support.all_cases import LatestCase  # noqa: PLC0415 - it loads the whole product and lists all cases
+
+    with LatestCase() as latest:
+        yield latest
+
+
+@pytest.fixture
+def case(request, latest_case):
+    """A diagnosed case, for a test that is parametrized with `each_case`."""
+    return latest_case.named(request.param)
+
+
 def pytest_addoption(parser):
+    parser.addoption("--invariant", action="append", help="let test_invariants.py check only this one; may be repeated")
     parser.addoption(
         "--complete", action="store_true", help="a test that is left out is a failure, but for outside data"
     )
@@ -243,6 +260,11 @@ def keep_samples(config, items):
             item.add_marker(pytest.mark.long)
 
 
+def case_name_of(item):
+    """Return the name of the diagnosed case that a test shares with others; it is empty if there is none."""
+    return str(item.callspec.params["case"]) if "latest_case" in item.fixturenames else ""
+
+
 def group_of(item):
     """Name the tests that one process runs: those of a file share what is costly to make.
 
@@ -251,6 +273,8 @@ def group_of(item):
     """
     if item.get_closest_marker("cluster"):
         return "cluster of two" if "two" in item.fixturenames else "other clusters"
+    if name := case_name_of(item):
+        return f"diagnosed cases {zlib.crc32(name.encode()) % CASE_GROUPS}"
     return "builds" if is_build(item) else str(item.path)
 
 
@@ -259,9 +283,9 @@ def is_build(item):
 
 
 def turn_of(item):
-    """Return what sorts the longest groups to the front."""
+    """Return what sorts the longest groups to the front, and the tests of each diagnosed case together at the end."""
     cluster, long, browser = (item.get_closest_marker(slow) is None for slow in ("cluster", "long", "browser"))
-    return cluster, not is_build(item), long, browser
+    return case_name_of(item), cluster, not is_build(item), long, browser
 
 
 def pytest_collection_modifyitems(config, items):

@@ -13,11 +13,10 @@ import pytest
 from collectors.redaction.clean_bundle import RECORD
 from collectors.redaction.common_words import SYSTEM_USERS
 from collectors.redaction.settings.keywords import is_listed
-from tests.masking.outputs import run
+from tests.diagnosis.invariants.redaction import LAB_BUNDLES, redact_with_bait
+from tests.support.all_cases import each_case
 from tests.support.incidents import diagnosed
-from tests.support.paths import SHARED
 
-BUNDLES = sorted({*SHARED.glob("field/*/*/in/bundle*.tar.xz"), *SHARED.glob("field/audit/*/in/*.tar.xz")})
 # The finding rests on two addresses that differ in one digit, which their pseudonyms do not.
 LESS_CERTAIN = {"wrong-subnet"}
 LISTS = {
@@ -56,7 +55,7 @@ def remaining(names, folder):
                 yield path.name, found[0]
 
 
-def conclusions(folder, pseudonyms):
+def conclusions(findings, pseudonyms):
     def renamed(name):
         return name and re.sub(
             r"[A-Za-z0-9]+", lambda word: pseudonyms.get(word[0], word[0]), pseudonyms.get(name, name)
@@ -64,23 +63,30 @@ def conclusions(folder, pseudonyms):
 
     return [
         (each.rule, each.symptom, each.severity, each.confidence, renamed(each.resource), renamed(each.node))
-        for each in diagnosed(folder)
+        for each in findings
     ]
 
 
-@pytest.mark.long
-@pytest.mark.field
-@pytest.mark.parametrize("bundle", BUNDLES, ids=lambda bundle: "/".join(bundle.parts[-4:-2]))
-def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(bundle, tmp_path):
-    original, copy = unpacked(bundle, tmp_path / "in"), tmp_path / "copy"
-    run("redact", "--anonymize", original, copy)
-    tables = json.loads((tmp_path / "copy.map.json").read_text())
+def check_anonymised_copy(bundle, findings, scratch):
+    original, copy = unpacked(bundle, scratch / "in"), scratch / "copy"
+    redact_with_bait(original, copy, "--anonymize")
+    tables = json.loads((scratch / "copy.map.json").read_text())
 
     names = names_in(original)
     assert names
     assert set(remaining(names, copy)) == set()
     (copy / RECORD).unlink()
-    found, expected = conclusions(copy, {}), conclusions(original, tables["hosts"] | tables["users"])
+    found, expected = conclusions(diagnosed(copy), {}), conclusions(findings, tables["hosts"] | tables["users"])
     if bundle.parts[-3] in LESS_CERTAIN:
         found, expected = ([row[:2] + row[4:] for row in rows] for rows in (found, expected))
     assert found == expected
+
+
+@pytest.mark.long
+@pytest.mark.field
+@each_case(LAB_BUNDLES)
+def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(case, tmp_path):
+    bundles = LAB_BUNDLES[case.name]
+    for bundle in bundles:
+        findings = case.findings if len(bundles) == 1 else diagnosed(bundle)
+        check_anonymised_copy(bundle, findings, tmp_path / bundle.name)

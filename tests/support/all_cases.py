@@ -1,16 +1,104 @@
-"""The small cases and the smaller cases of the field, by name."""
+"""All cases by name: the small ones, those of the field, and the lab's captures.
 
+A test that is parametrized with `each_case` gets a diagnosed `Case`.  conftest.py runs all tests of a case one after the
+other in one process, whichever files they are in, so that the case is read and diagnosed once.
+"""
+
+import json
+from contextlib import ExitStack, contextmanager
+from functools import cached_property
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import UserError
+from ha_report.times import named_zone
+from tests.incident.outputs_agree import full_report
 from tests.support import small_cases
-from tests.support.incidents import copied
+from tests.support.incidents import DATA, copied, incident_of
 from tests.support.paths import SHARED
 
-LARGEST = 300_000  # bytes of a case
-FIELD = {
-    "/".join(case.parts[-4:-1]): case
-    for case in sorted(SHARED.glob("field/*/*/in"))
-    if sum(path.stat().st_size for path in case.rglob("*") if path.is_file()) <= LARGEST
+FIELD = {"/".join(path.parts[-4:-1]): path for path in sorted(SHARED.glob("field/*/*/in"))}
+LAB = {
+    path.parent.relative_to(SHARED).as_posix(): path.parent
+    for pattern in ("lab/captures/*/truth.json", "lab/captures-eras/*/*/truth.json")
+    for path in sorted(SHARED.glob(pattern))
 }
+HEALTHY = "rules/quiet/healthy"
+OWN = [*small_cases.NAMES, HEALTHY]
+FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
 
 
-def folder_of(name):
-    return copied(FIELD[name]) if name in FIELD else small_cases.folder_of(name)
+def each_case(names):
+    """Parametrize a test with the fixture `case`."""
+    return pytest.mark.parametrize("case", list(names), indirect=True)
+
+
+def label_of(name):
+    """Return the `expect.json` of a field case; it is empty for a case without one."""
+    path = SHARED / name / "expect.json"
+    return json.loads(path.read_text()) if name in FIELD and path.exists() else {}
+
+
+def zone_of(name):
+    options = label_of(name).get("options", [])
+    return named_zone(options[options.index("--timezone") + 1]) if "--timezone" in options else None
+
+
+class Diagnosed:
+    """A folder with its incident, findings and report.  The incident is None if nothing in the folder can be read."""
+
+    def __init__(self, folder, incident):
+        self.folder, self.incident = folder, incident
+
+    @cached_property
+    def findings(self):
+        return findings_of(self.incident) if self.incident else []
+
+    @cached_property
+    def report(self):
+        return full_report(self.incident, self.findings)
+
+    @property
+    def conclusions(self):
+        """The findings without their wording."""
+        return [
+            (each.rule, each.symptom, each.severity, each.confidence, each.resource, each.node)
+            for each in self.findings
+        ]
+
+
+class Case(Diagnosed):
+    """A case as it is stored.  Tests share it, so they change only copies of its files."""
+
+    def __init__(self, name, cleanup):
+        self.name = name
+        folder = cleanup.enter_context(self.copy())
+        super().__init__(folder, cleanup.enter_context(self.read(folder)).incident)
+
+    def copy(self):
+        """Give the files in a new folder."""
+        return copied(FOLDERS[self.name]) if self.name in FOLDERS else small_cases.folder_of(self.name)
+
+    @contextmanager
+    def read(self, folder):
+        """Give the diagnosis of a copy, in the time zone of the case."""
+        with ExitStack() as stack:
+            try:
+                incident = stack.enter_context(incident_of(folder, zone_of(self.name)))
+            except UserError:
+                incident = None
+            yield Diagnosed(folder, incident)
+
+
+class LatestCase(ExitStack):
+    """Keeps a case open until another one is asked for."""
+
+    case = None
+
+    def named(self, name):
+        if self.case is None or self.case.name != name:
+            self.close()
+            self.case = None
+            self.case = Case(name, self)
+        return self.case

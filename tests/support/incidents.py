@@ -1,4 +1,4 @@
-"""Reads captures and the small cases of this folder the way a user does, without the labels that lie beside them."""
+"""Reads captures and small cases the way a user does, without the labels that lie beside them."""
 
 import os
 import shutil
@@ -8,6 +8,7 @@ from datetime import datetime, timezone
 from functools import cache
 from pathlib import Path
 
+from collectors.archives.unpack import unpack
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_incident
 from tests.support.paths import ROOT
@@ -40,9 +41,16 @@ def copied(case):
         yield folder
 
 
+def unpack_archives(folder):
+    """Replace each tar archive in a folder with its files."""
+    for archive in [*folder.glob("*.tar.*")]:
+        unpack(archive, folder / archive.name.partition(".")[0])
+        archive.unlink()
+
+
 @contextmanager
-def incident_of(folder):
-    with read_incident([str(folder)], None, lambda _line: None) as (incident, _problems):
+def incident_of(folder, zone=None):
+    with read_incident([str(folder)], zone, lambda _line: None) as (incident, _problems):
         yield incident
 
 

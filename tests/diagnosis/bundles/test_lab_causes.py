@@ -1,19 +1,16 @@
 """Every incident that the lab made: the first finding is what was done to the cluster, in every era."""
 
 import re
-from pathlib import Path
-from typing import NamedTuple
 
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from tests.diagnosis.advice.safe_commands import harms_of_report
+from tests.support.all_cases import LAB, each_case
 from tests.support.incidents import copied, diagnosed, errors, incident_of
-from tests.support.paths import SHARED
 from tests.support.true_failures import against_truth
 
 pytestmark = [pytest.mark.long, pytest.mark.lab]
-LAB = SHARED / "lab"
 
 # scenario -> (rule, resource, node) of the first finding; None where a cause has no resource or no one node.
 CAUSES = {
@@ -73,71 +70,34 @@ SEVERAL = {"story": ["ipaddr2-no-route", "address-removed-outside"]}
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")  # the tools' outputs have them, the page not
 
 
-def captures():
-    folders = [*(LAB / "captures").glob("*/truth.json"), *(LAB / "captures-eras").glob("*/*/truth.json")]
-    return sorted(path.parent for path in folders)
-
-
 def name_of(case):
     return f"{case.parent.name}/{case.name}" if case.parent.name != "captures" else case.name
 
 
-class Diagnosis(NamedTuple):
-    case: Path
-    findings: list
-    lines: dict  # that the findings quote, as they stand in the files
-    harms: list
-    untrue: tuple  # failed operations that are missing, invented and different
-
-
-@pytest.fixture(scope="module", params=captures() or [None], ids=lambda case: name_of(case) if case else "none")
-def diagnosis(request):
-    """A capture, read once for all tests."""
-    with copied(request.param) as folder, incident_of(folder) as incident:
-        findings = findings_of(incident)
-        lines = {
-            (quoted.file, quoted.line): (folder / quoted.file)
-            .read_bytes()
-            .split(b"\n")[quoted.line - 1]
-            .decode("utf-8", "replace")
-            for finding in findings
-            for quoted in finding.evidence
-            if not quoted.file.endswith(".bz2")
-        }
-        harms = harms_of_report(incident, findings)
-        return Diagnosis(request.param, findings, lines, harms, against_truth(request.param, incident))
-
-
-def test_every_failure_is_found_and_none_invented(diagnosis):
-    assert diagnosis.untrue == ([], [], [])
-
-
-def test_the_first_finding_is_the_cause(diagnosis):
-    case, findings = diagnosis.case, diagnosis.findings
-    first = findings[0]
-    assert (first.rule, first.resource, first.node) == OTHERWISE.get(name_of(case), CAUSES[case.name])
+@each_case(LAB)
+def test_the_failures_and_their_cause_are_found_and_nothing_else_is_an_error(case):
+    capture, first = LAB[case.name], case.findings[0]
+    assert against_truth(capture, case.incident) == ([], [], [])
+    assert (first.rule, first.resource, first.node) == OTHERWISE.get(name_of(capture), CAUSES[capture.name])
     assert first.confidence in ("certain", "likely")
+    expected = [] if capture.name in MEANT else SEVERAL.get(capture.name, [CAUSES[capture.name][0]])
+    assert [finding.rule for finding in errors(case.findings)] == expected
 
 
-def test_each_cause_is_one_error_and_nothing_else_is(diagnosis):
-    case, findings = diagnosis.case, diagnosis.findings
-    expected = [] if case.name in MEANT else SEVERAL.get(case.name, [CAUSES[case.name][0]])
-    assert [finding.rule for finding in errors(findings)] == expected
+@each_case(LAB)
+def test_every_quoted_line_is_at_its_place_in_the_file(case):
+    assert errors(case.findings) == [] or case.findings[0].evidence
+    for quoted in (line for finding in case.findings for line in finding.evidence if not line.file.endswith(".bz2")):
+        line = (case.folder / quoted.file).read_bytes().split(b"\n")[quoted.line - 1].decode("utf-8", "replace")
+        assert quoted.text == COLOUR.sub("", line).rstrip("\r")[:2000]
+        assert quoted.text.strip()
 
 
-def test_every_proof_stands_where_it_is_said_to(diagnosis):
-    findings, lines = diagnosis.findings, diagnosis.lines
-    assert errors(findings) == [] or findings[0].evidence
-    for finding in findings:
-        for quoted in finding.evidence:
-            if (quoted.file, quoted.line) in lines:
-                assert quoted.text == COLOUR.sub("", lines[quoted.file, quoted.line]).rstrip("\r")[:2000]
-                assert quoted.text.strip()
-
-
-def test_what_is_to_be_done_names_real_things(diagnosis):
+@each_case(LAB)
+def test_the_remedy_names_real_things_and_does_no_harm(case):
     """A command with a placeholder is no command to paste; only what no file tells may be left open."""
-    for finding in errors(diagnosis.findings):
+    assert harms_of_report(case.incident, case.findings) == []
+    for finding in errors(case.findings):
         assert finding.remedy
         assert finding.verify
         commands = [line for line in (*finding.remedy, *finding.verify) if line.startswith("$ ")]
@@ -145,16 +105,12 @@ def test_what_is_to_be_done_names_real_things(diagnosis):
         assert not [line for line in commands if "None" in line]
 
 
-def test_no_command_does_harm(diagnosis):
-    assert diagnosis.harms == []
-
-
 def test_a_capture_in_the_table_is_there_to_be_tested():
-    assert {case.name for case in captures()} == set(CAUSES)
+    assert {case.name for case in LAB.values()} == set(CAUSES)
 
 
 def test_rules_leave_the_incident_as_it_was():
-    cases = captures()
+    cases = [*LAB.values()]
     with copied(cases[0]) as folder, incident_of(folder) as incident:
         assert findings_of(incident) == findings_of(incident)
 
@@ -168,19 +124,19 @@ ERAS = ("captures", "1.0.12-heartbeat")
 
 @pytest.mark.parametrize("names", PARTS.values(), ids=PARTS)
 @pytest.mark.parametrize(
-    "case",
-    [case for case in captures() if case.parent.name in ERAS] or [None],
-    ids=lambda case: name_of(case) if case else "none",
+    "capture",
+    [capture for capture in LAB.values() if capture.parent.name in ERAS] or [None],
+    ids=lambda capture: name_of(capture) if capture else "none",
 )
-def test_logs_without_configuration_and_snapshots_tell_the_same_cause(case, names):
+def test_logs_without_configuration_and_snapshots_tell_the_same_cause(capture, names):
     """What is missing makes a finding weaker, and never another one."""
-    with copied(case) as folder:
+    with copied(capture) as folder:
         for path in [path for path in folder.rglob("*") if path.is_file()]:
             if path.name not in names or "snap" in path.relative_to(folder).parts:
                 path.unlink()
         found = errors(diagnosed(folder)) if any(path.is_file() for path in folder.rglob("*")) else []
-    expected = OTHERWISE.get(name_of(case), CAUSES[case.name])
-    if case.name not in MEANT:
+    expected = OTHERWISE.get(name_of(capture), CAUSES[capture.name])
+    if capture.name not in MEANT:
         assert found[0].rule == expected[0]
         assert found[0].node == expected[2]
-    assert len(found) == (0 if case.name in MEANT else len(SEVERAL.get(case.name, [1])))
+    assert len(found) == (0 if capture.name in MEANT else len(SEVERAL.get(capture.name, [1])))

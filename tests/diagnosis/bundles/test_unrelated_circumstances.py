@@ -1,18 +1,17 @@
 """On the lab's bundles of broken services: what no message of the service names decides nothing."""
 
 import re
-import tarfile
 
 import pytest
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
-from tests.support.incidents import diagnosed
-from tests.support.paths import SHARED
+from tests.support.all_cases import FIELD, each_case
+from tests.support.incidents import diagnosed, unpack_archives
 
 pytestmark = [pytest.mark.long, pytest.mark.field]
 
-BUNDLES = [path for path in sorted(SHARED.glob("field/services/*/in/*.tar.xz")) if "control-" not in path.parts[-3]]
+BUNDLES = [name for name in FIELD if name.startswith("field/services/") and "control-" not in name]
 RESULT = re.compile(r"(?m)^(.{15,40} node\d+ )pacemaker-controld\[\d+\]: .*Result of ")
 ERRORS = ("cannot open /opt/weather/feed: Permission denied", "connect to 203.0.113.9:81: No route to host")
 FAULTS = "missing\t/opt/weather/cache\n----------\tuid=0(root)\tgid=0(root)\t1\t1\t5\t-\t/opt/weather/feed\n"
@@ -36,17 +35,16 @@ def commands(finding):
     return {step for step in finding.remedy if isinstance(step, Command)}
 
 
-@pytest.fixture(params=BUNDLES, ids=lambda path: path.parts[-3])
-def folder(request, tmp_path):
-    with tarfile.open(request.param) as archive:
-        for member in filter(tarfile.TarInfo.isfile, archive):
-            (tmp_path / member.name).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / member.name).write_bytes(archive.extractfile(member).read())
-    return tmp_path
+@pytest.fixture
+def folder(case):
+    with case.copy() as copy:
+        unpack_archives(copy)
+        yield copy
 
 
-def test_errors_and_faults_of_another_program_change_no_headline_and_add_no_command(folder):
-    before = diagnosed(folder)[0]
+@each_case(BUNDLES)
+def test_errors_and_faults_of_another_program_change_no_headline_and_add_no_command(case, folder):
+    before = case.findings[0]
     rewrite(folder, ("journal.log", "syslog", "messages", "ha-log.txt"), with_errors)
     rewrite(folder, ("paths.txt",), lambda text: text + FAULTS)
     after = diagnosed(folder)[0]
@@ -55,6 +53,7 @@ def test_errors_and_faults_of_another_program_change_no_headline_and_add_no_comm
     assert commands(after) <= commands(before)
 
 
+@each_case(BUNDLES)
 def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     for path in [*folder.rglob("*service_logs.txt"), *folder.rglob("pe-*")]:
         path.unlink()

@@ -7,10 +7,9 @@ from datetime import timezone
 
 import pytest
 
-from collectors.archives.unpack import unpack
 from ha_report.incident.build import build
 from parsers.read import ReadOptions, read
-from tests.support.incidents import DATA, copied
+from tests.support.incidents import DATA, copied, unpack_archives
 from tests.support.paths import ROOT, SHARED
 
 OWN = [
@@ -43,9 +42,7 @@ BUNDLES = [
 def readings_of(case):
     """Give what the parsers make of a case, from which incidents can be built without reading it again."""
     with copied(case) as folder:
-        for archive in [*folder.glob("*.tar.*")]:
-            unpack(archive, folder / archive.name.partition(".")[0])
-            archive.unlink()
+        unpack_archives(folder)
         yield read([(folder, "")], None, timezone.utc, ReadOptions(scratch=folder.parent / "texts"))
 
 

@@ -1,0 +1,52 @@
+"""Cut any file at any line: a state may become unknown, but never its opposite."""
+
+import random
+
+from ha_report.incident.history.last_state import is_down_now, is_node_up
+from ha_report.incident.history.service_state import service_state
+from ha_report.incident.model.core import base_name
+from reports.summary.state_lines import overall_parts
+from tests.support.incidents import set_date
+
+CUTS = 3  # of each case
+
+
+def states(incident):
+    """Return the statements on the end of the files that are known to be true or false."""
+    state = service_state(incident)
+    is_calm = any(part.kind == "good" for part in overall_parts(incident, state, is_sure=True))
+    is_down = any(outage.trouble == "down" for outage in state.outages) or any(
+        node.is_known for node in state.members.down
+    )
+    found = {f"{base_name(row.id)} is down": is_down_now(incident, row.id) for row in incident.resources}
+    found |= {f"{node.name} is up": is_node_up(incident, node.name) for node in incident.nodes}
+    found["nothing is down"] = True if is_calm else False if is_down else None
+    return {statement: holds for statement, holds in found.items() if holds is not None}
+
+
+def states_after_cut(case, file, kept_lines):
+    """Return the states after a cut; none if the files now end earlier, and so rightly show the state of that time."""
+    with case.copy() as folder:
+        path = folder / file.path
+        path.write_bytes(b"".join(kept_lines))
+        set_date(folder)
+        with case.read(folder) as cut:
+            if cut.incident is None:
+                return {}
+            end_us, new_end_us = case.incident.window_us[1], cut.incident.window_us[1]
+            is_earlier = new_end_us != end_us if end_us else file.is_log
+            return {} if is_earlier and (file.is_log or new_end_us) else states(cut.incident)
+
+
+def reversed_by_cuts(case):
+    """Yield each statement that a cut reverses, with the place of the cut."""
+    chance, before = random.Random(case.name), states(case.incident)  # noqa: S311 - no secret
+    files = [
+        file for file in case.incident.inputs if file.format and file.lines > 1 and (case.folder / file.path).is_file()
+    ]
+    for file in chance.choices(files, k=CUTS) if files and before else ():
+        lines = (case.folder / file.path).read_bytes().splitlines(keepends=True)
+        kept = chance.randrange(len(lines))
+        for statement, holds in states_after_cut(case, file, lines[:kept]).items():
+            if before.get(statement, holds) != holds:
+                yield f"{file.path} cut after line {kept}: '{statement}' becomes {holds}"

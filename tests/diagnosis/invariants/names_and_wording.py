@@ -1,0 +1,80 @@
+"""Other names of nodes and resources, and another wording of our own sentences, change no conclusion."""
+
+import bz2
+import codecs
+import re
+from dataclasses import replace
+from unittest import mock
+
+from ha_report import translation
+from ha_report.incident.history.periods import history_of
+from tests.diagnosis.invariants.differences import differences
+from tests.support.all_cases import Diagnosed
+from tests.support.incidents import set_date, unpack_archives
+
+# Words of our own sentences, which a decision by wording would find there.
+RESOURCES = (
+    "about after before cause cluster could files known likely nothing only other reason shows there which".split()
+)
+NODES = "again always because both every here most never same since still than".split()
+# Other names, such as apache or db, are also those of programs and paths.
+MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
+
+
+def new_names(incident):
+    """Return a new name for each node and resource whose name can be replaced."""
+    history, names = history_of(incident), {}
+    for old, new in ((history.periods, RESOURCES), (history.nodes, NODES)):
+        names |= zip(sorted(filter(MADE_UP.fullmatch, old)), new, strict=False)
+    return names
+
+
+def conclusions(diagnosed, names=None):
+    """Return what is concluded, with `names` replaced, and whether the first finding is the headline."""
+    rows = [(*row[:4], *(renamed(name, names or {}) for name in row[4:])) for row in diagnosed.conclusions]
+    return [*rows, f"a finding is the headline: {diagnosed.report.verdict.finding is not None}"]
+
+
+def renamed(text, names):
+    known = "|".join(sorted(names, key=len, reverse=True))
+    operation = r"_(?:start|stop|monitor|promote|demote|notify|migrate|last|reload|confirmed|pre|post)"
+    pattern = rf"(?<![A-Za-z0-9_])(?:{known})(?:(?![A-Za-z0-9_])|(?={operation}))"
+    return text and re.sub(pattern, lambda found: names[found[0]], text) if names else text
+
+
+def rename_in(folder, names):
+    for path in sorted(folder.rglob("*"), reverse=True):
+        if path.is_file() and not path.is_symlink():
+            data, is_packed = path.read_bytes(), path.suffix == ".bz2"
+            data = renamed((bz2.decompress(data) if is_packed else data).decode("latin-1"), names).encode("latin-1")
+            path.write_bytes(bz2.compress(data, 1) if is_packed else data)
+        path.rename(path.with_name(renamed(path.name, names)))
+
+
+def reworded(filled):
+    """Return `filled` for a language that has none of our words."""
+
+    def reword(template, *more):
+        parts = re.split(r"(\{\w+[|}])", template)
+        parts[::2] = [codecs.encode(part, "rot13") for part in parts[::2]]
+        return filled("".join(parts), *more)
+
+    return reword
+
+
+def changed_by_wording(case):
+    before = conclusions(case)
+    with mock.patch.object(translation, "filled", reworded(translation.filled)):
+        uncached = replace(case.incident)
+        return differences(before, conclusions(Diagnosed(case.folder, uncached)))
+
+
+def changed_by_names(case):
+    if not (names := new_names(case.incident)):
+        return []
+    with case.copy() as folder:
+        unpack_archives(folder)
+        rename_in(folder, names)
+        set_date(folder)
+        with case.read(folder) as changed:
+            return differences(conclusions(case, names), conclusions(changed))

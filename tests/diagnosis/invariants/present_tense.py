@@ -1,0 +1,68 @@
+"""What a report says of the present agrees with the history, and nothing lasts once the cluster has recovered."""
+
+import re
+
+from ha_report.diagnosis.advice import Command
+from ha_report.incident.facts.all_facts import fact_with_id
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.service_state import down_resources
+from tests.diagnosis.invariants.healing import recovery_of
+from tests.incident.facts.fact_references import without_facts
+from tests.incident.outputs_agree import disagreements
+from tests.support.incidents import set_date
+
+DRASTIC = ("destroys", "powers off")
+STOPS_OR_CLEANS_UP = re.compile(
+    r"--cleanup|crm_resource -C|(?:resource|cluster) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
+    r"|systemctl (?:stop|restart|disable --now)"
+)
+HEALTHY = (FactKind.RAN, FactKind.PROMOTED, FactKind.MEMBER, FactKind.DC)
+
+
+def lasting_troubles(incident, finding):
+    """Yield the troubles that a finding tells and that have not ended, and the commands that stop, fence or clean up."""
+    facts = (fact_with_id(incident, fact_id) for part in finding.parts for fact_id in part.facts)
+    # A recovery does not change the configuration.
+    troubles = (
+        fact for fact in facts if fact.kind not in HEALTHY and fact.how not in ("constraint", "disabled", "removed")
+    )
+    yield from (fact.id for fact in troubles if fact.lasts)
+    commands = (step for step in finding.remedy if isinstance(step, Command))
+    yield from (str(command) for command in commands if command.effect in DRASTIC or STOPS_OR_CLEANS_UP.search(command))
+
+
+def lasting_after_recovery(case):
+    """Yield what is still reported as a current trouble after a recovery is appended to the case."""
+    files = recovery_of(case.incident)
+    if not files:
+        return
+    with case.copy() as folder:
+        for file, text in files.items():
+            (folder / file).write_text(text, encoding="utf-8")
+        set_date(folder)
+        with case.read(folder) as healed:
+            for finding in healed.findings:
+                if not finding.claim.is_about_future:
+                    yield from (f"{finding.rule}: {text}" for text in lasting_troubles(healed.incident, finding))
+            yield from (f"{name} is down" for name in down_resources(healed.incident))
+
+
+def contradictions(incident, report):
+    """Yield the lasting facts of which the history has the opposite."""
+    is_false = {
+        FactKind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
+        FactKind.RAN: lambda fact: fact.node in whereabouts(incident, fact.resource).stopped,
+        FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
+        FactKind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
+    }
+    yield from (
+        text for fact, text in report.facts if fact.lasts and fact.kind in is_false and is_false[fact.kind](fact)
+    )
+
+
+def disagreeing_outputs(case):
+    """Yield where the outputs contradict each other or the history, or have a sentence that names no fact."""
+    yield from disagreements(case.incident, case.report)
+    yield from contradictions(case.incident, case.report)
+    yield from without_facts(case.report)

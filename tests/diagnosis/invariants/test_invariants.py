@@ -1,0 +1,88 @@
+"""What must hold for every case, whatever its cause.  tests/data/known_violations.txt lists and explains the exceptions."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
+
+import pytest
+
+from tests.diagnosis.invariants.cut_files import reversed_by_cuts
+from tests.diagnosis.invariants.healing import recovery_of
+from tests.diagnosis.invariants.names_and_wording import changed_by_names, changed_by_wording, new_names
+from tests.diagnosis.invariants.padding import PADDINGS
+from tests.diagnosis.invariants.present_tense import disagreeing_outputs, lasting_after_recovery
+from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redaction
+from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
+from tests.support.all_cases import FIELD, LAB, OWN, each_case
+from tests.support.incidents import diagnosed
+from tests.support.known_failures import listed_in
+
+NAMES = [*OWN, *FIELD, *(name for name in LAB if name.startswith("lab/captures/"))]
+KNOWN = listed_in("known_violations.txt")
+LARGEST = 300_000  # bytes of a small case
+
+
+def is_small(case):
+    return (
+        case.name not in LAB
+        and sum(path.stat().st_size for path in case.folder.rglob("*") if path.is_file()) <= LARGEST
+    )
+
+
+def is_small_and_unpacked(case):
+    """tests/incident/history/test_history_of_bundles.py checks the states of whole bundles."""
+    return is_small(case) and not any(case.folder.glob("*.tar*"))
+
+
+class Invariant(NamedTuple):
+    violations: Callable  # takes a case, and gives a line for each
+    applies_to: Callable = lambda _case: True
+
+
+INVARIANTS = {
+    "agree": Invariant(disagreeing_outputs),
+    "wording": Invariant(changed_by_wording),
+    "names": Invariant(changed_by_names),
+    "redact": Invariant(changed_by_redaction, lambda case: case.name not in LAB and case.name not in LAB_BUNDLES),
+    "heal": Invariant(lasting_after_recovery, is_small_and_unpacked),
+    "cut": Invariant(reversed_by_cuts, is_small),
+    **{padding: Invariant(partial(changed_by_padding, padding), is_small) for padding in PADDINGS},
+}
+
+
+def surprises(name, case):
+    """Return the violations of an invariant that are not listed as known, or that a listed case has none."""
+    invariant, key = INVARIANTS[name], f"{name} {case.name}"
+    violations = list(invariant.violations(case)) if case.incident and invariant.applies_to(case) else []
+    if key in KNOWN:
+        return [] if violations else [f"{key} => holds now; take it off known_violations.txt"]
+    return [f"{key} => {violation}" for violation in violations]
+
+
+@pytest.mark.long
+@each_case(NAMES)
+def test_the_invariants_hold(case, pytestconfig):
+    names = pytestconfig.getoption("invariant") or INVARIANTS
+    if lines := [line for name in names for line in surprises(name, case)]:
+        pytest.fail("\n".join(lines), pytrace=False)
+
+
+@each_case(["rules/ipaddr2-no-route/positive"])
+def test_an_ordinary_case_is_subject_to_all_invariants(case):
+    assert all(invariant.applies_to(case) for invariant in INVARIANTS.values())
+    assert recovery_of(case.incident)
+    assert new_names(case.incident)
+
+
+@pytest.mark.field
+@pytest.mark.lab
+def test_each_known_violation_names_an_invariant_and_a_case():
+    assert KNOWN - {f"{invariant} {name}" for name in NAMES for invariant in INVARIANTS} == set()
+
+
+def test_a_resource_named_cluster_has_the_same_headline(field):
+    first, second = (
+        [(each.rule, each.node) for each in diagnosed(field / f"samples/names/{name}.log")]
+        for name in ("web", "cluster")
+    )
+    assert first == second != []

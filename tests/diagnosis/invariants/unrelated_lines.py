@@ -1,0 +1,53 @@
+"""Lines of other programs, errors included, change no conclusion while they are outside the periods of its troubles.
+
+An error matters because it falls into the period of a trouble, or because nothing else was given; the length of the input
+decides nothing.  padding.py has the ways to add lines.
+"""
+
+import random
+
+from tests.diagnosis.cases.conclusions import head_of
+from tests.diagnosis.invariants.differences import differences
+from tests.diagnosis.invariants.padding import PADDINGS, setting_of
+from tests.support.incidents import set_date
+
+# It tells which times the logs cover, which new lines do change.
+ABOUT_THE_FILES = "log-gap"
+ONLY_QUOTES = "unexplained-errors"
+
+
+def is_lone_error(case):
+    """Say whether the case has neither a trouble nor anything of a cluster."""
+    has_cluster = case.incident.event_rows or case.incident.snapshots or case.incident.facts
+    return not has_cluster and all(finding.rule == ONLY_QUOTES for finding in case.findings)
+
+
+def conclusions(findings):
+    return [
+        (head_of(finding), str(finding.title), str(finding.cause))
+        for finding in findings
+        if finding.rule != ABOUT_THE_FILES
+    ]
+
+
+def decisive(findings):
+    return {line.text for finding in findings for line in finding.evidence[:1]}
+
+
+def quoted(findings):
+    return {line.text for finding in findings for line in finding.evidence}
+
+
+def changed_by_padding(padding, case):
+    """Yield how the conclusions differ after one of PADDINGS has added its lines."""
+    chance = random.Random(case.name)  # noqa: S311 - no secret
+    with case.copy() as folder:
+        if not PADDINGS[padding](folder, setting_of(case.incident, case.findings), chance):
+            return
+        set_date(folder)
+        with case.read(folder) as padded:
+            before, after = case.findings, padded.findings
+    if is_lone_error(case) and padding != "routine":
+        yield from (f"no longer quoted: {line}" for line in decisive(before) - quoted(after))
+    else:
+        yield from differences(conclusions(before), conclusions(after))
