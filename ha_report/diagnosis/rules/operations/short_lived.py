@@ -49,7 +49,7 @@ class ShortRun(NamedTuple):
         return max(round((self.end_us - (self.start.time_us or 0)) / SECOND), 1)
 
 
-@rule("ends-after-start")
+@rule("ends-after-start", general=True)
 def ends_after_start(incident: Incident) -> Iterator[Finding]:
     """Say that a service exits within two minutes of each start.
 
