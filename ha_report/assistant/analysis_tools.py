@@ -17,13 +17,15 @@ from reports.terminal.style import Terminal
 from reports.text.local_times import in_zone
 
 WIDE = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
+_FOR_BRIEF_REPORT = Terminal(full_view_option="brief=false")
+_FOR_AUDIT = WIDE._replace(full_view_option="everything=true")
 _MOST_CITED = 3  # lines for one fact
 
 
 def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
     whole = report_on(bundle.incident, bundle.mask).report
-    text = "\n".join(brief_view.lines(whole, Terminal())) if brief else ticket.render(whole)
+    text = "\n".join(brief_view.lines(whole, _FOR_BRIEF_REPORT)) if brief else ticket.render(whole)
     text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
     return paged_text(f"The report, made by rules. {bundle.coverage}", text, skip)
 
@@ -31,7 +33,7 @@ def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
 def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:
     """Return what `ha-report audit` prints."""
     result = bundle.mask(audit_of(bundle.incident, [], []))
-    return paged_text("The audit.", "\n".join(terminal.lines(result, WIDE, everything=everything)), skip)
+    return paged_text("The audit.", "\n".join(terminal.lines(result, _FOR_AUDIT, everything=everything)), skip)
 
 
 def resource_named(bundle: OpenBundle, given: str) -> str:

@@ -18,7 +18,7 @@ from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.results.audit import Audit, Problem, Trial
 from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
 from ha_report.times import local_zone, utc
-from ha_report.translation import Phrase
+from ha_report.translation import Phrase, words_in
 
 # Checks that overlap with the simulation, each with the kinds of obstacles that report the same fault.
 _OBSTACLES_BY_CHECK = {
@@ -133,7 +133,7 @@ def _on_node(step: str, node: str | None) -> str:
 
 def _is_about_same_item(problem: Problem, fault: CheckResult) -> bool:
     """Return whether a problem is about the path or account of a fault."""
-    paths = [word for word in fault.sentence.split() if word.startswith("/")]
+    paths = [word for value in words_in([fault.sentence]) for word in value.split() if word.startswith("/")]
     shares_line = not {line.text for line in fault.proof}.isdisjoint(line.text for line in problem.proof)
     return shares_line or any(path.rstrip(",") in problem.why for path in paths)
 

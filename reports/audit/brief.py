@@ -28,7 +28,8 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
     refusals = words.skipped_trials(audit)
     for text in filter(None, (words.not_checked(audit), *refusals, *audit.notes, words.untried(audit))):
         lines += terminal.wrapped(text, "", "  ")
-    last = Phrase.joined((words.counts(audit), words.passed(audit), Phrase("--all shows the details.")))
+    hint = Phrase("{option} shows the details.", option=terminal.full_view_option)
+    last = Phrase.joined((words.counts(audit), words.passed(audit), hint))
     footer = terminal.wrapped(last, "", "  ", "soft")
     room = _MOST_SUMMARY_LINES if problems else HEALTHY_LINES - len(lines) - len(footer)
     for text in _summary(audit):
@@ -85,12 +86,9 @@ def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[s
 def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:
     for step_lines in steps:  # no command without its warning, or without the steps before it
         if len(lines) + len(step_lines) > PROBLEM_LINES:
-            return [
-                *lines,
-                *terminal.wrapped(Phrase("--all shows the whole fix."), "  ", style="soft")[
-                    : max(PROBLEM_LINES - len(lines), 0)
-                ],
-            ]
+            hint = Phrase("{option} shows the whole fix.", option=terminal.full_view_option)
+            room = max(PROBLEM_LINES - len(lines), 0)
+            return lines + terminal.wrapped(hint, "  ", style="soft")[:room]
         lines += step_lines
     proof = terminal.wrapped(
         Phrase("Proof: {places}", places=listed(map(place_of, problem.proof[:2]))), "  ", style="soft"

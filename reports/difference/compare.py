@@ -21,7 +21,8 @@ Values = dict[tuple[str, str], str]  # subject and name -> value
 Direction = Literal["worse", "better"]
 FINDINGS, FAILURES, NODES = "Findings", "Failed operations", "Cluster and nodes"
 RESOURCES, PLACEMENT = "Resources", "Placement"
-NOWHERE = "no node"
+NOWHERE, UNKNOWN_STATE, UNKNOWN_ROLE = "no node", "not known", "role not known"
+FAIL_COUNT = "fail count"
 SEVERITIES = {"error": 2.0, "warning": 1.0}
 # In the order in which changes make the headline; a finding that is no error comes after them.
 PARTS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
@@ -70,7 +71,7 @@ def badness(part: str, change: ChangedValue, value: str | None) -> float | None:
     """Return how bad a value is: 0 if it is good, None if it cannot be rated."""
     if part == FINDINGS:
         return SEVERITIES.get(change.subject, 0.0) if value else 0.0
-    if part == FAILURES or change.name.startswith("fail count"):
+    if part == FAILURES or change.name.startswith(FAIL_COUNT):
         return number(value)
     if value is None:
         return None
@@ -91,7 +92,7 @@ def number(value: str | None) -> float:
 
 def node_badness(change: ChangedValue, state: str) -> float | None:
     """Return how bad the state of a node is."""
-    if change.name != "state" or state == "not known":
+    if change.name != "state" or state == UNKNOWN_STATE:
         return None
     words = state.lower()
     return 2.0 if "offline" in words or "unclean" in words else float(not words.startswith("online"))
@@ -100,7 +101,7 @@ def node_badness(change: ChangedValue, state: str) -> float | None:
 def resource_badness(state: str) -> float | None:
     """Return how bad the state of a resource is, which lists the roles of all instances."""
     words = set(state.split(", "))
-    if "role not known" in words:
+    if UNKNOWN_ROLE in words:
         return None
     return 2.0 if words & {"failed", "blocked"} or words == {"Stopped"} else 0.0
 
@@ -123,7 +124,7 @@ def headline(parts: Iterable[DiffSection]) -> str | None:
 
 def headline_rank(part: str, change: ChangedValue) -> int:
     """Return the rank of a change as a candidate for the headline; the lowest wins."""
-    is_detail = part == FAILURES or change.name.startswith("fail count")
+    is_detail = part == FAILURES or change.name.startswith(FAIL_COUNT)
     if is_detail:
         return len(PARTS) + 1
     return len(PARTS) if part == FINDINGS and change.subject != "error" else PARTS.index(part)
@@ -291,7 +292,7 @@ def cluster_and_nodes(incident: Incident) -> Values:
     quorum = {True: "yes", False: "no", None: None}[cluster.quorum]
     facts = {"name": cluster.name, "stack": cluster.stack, "DC": cluster.dc, "quorum": quorum}
     values = {("cluster", name): value for name, value in facts.items() if value is not None}
-    return values | {(node.name, "state"): node.state or "not known" for node in incident.nodes}
+    return values | {(node.name, "state"): node.state or UNKNOWN_STATE for node in incident.nodes}
 
 
 def resources(incident: Incident) -> Values:
@@ -301,13 +302,13 @@ def resources(incident: Incident) -> Values:
         instances[base_name(resource.id)].append(resource)
     values = {(name, "state"): ", ".join(sorted(state_words(states))) for name, states in instances.items()}
     values |= {(name, "agent"): states[0].agent for name, states in instances.items() if states[0].agent}
-    values |= {(count.resource, f"fail count on {count.node}"): count.value for count in incident.fail_counts}
+    values |= {(count.resource, f"{FAIL_COUNT} on {count.node}"): count.value for count in incident.fail_counts}
     return dict(sorted(values.items()))
 
 
 def state_words(instances: Sequence[ResourceState]) -> set[str]:
     """Return the roles of a resource's instances, and the problems that any of them has."""
-    words = {instance.role or "role not known" for instance in instances}
+    words = {instance.role or UNKNOWN_ROLE for instance in instances}
     for name in ("failed", "blocked", "orphaned"):
         if any(getattr(instance, name) for instance in instances):
             words.add(name)

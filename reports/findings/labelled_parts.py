@@ -1,6 +1,7 @@
 """A finding as all outputs lay it out: a title of at most two lines, and its explanation in labelled parts."""
 
-from itertools import groupby
+from collections.abc import Callable
+from itertools import filterfalse, groupby
 from textwrap import shorten
 from typing import NamedTuple
 
@@ -51,22 +52,25 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
 def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without the impact that the state lines already report."""
     reported_facts = {fact for line in summary.answer if line.kind == "bad" for fact in line.facts}
-    groups = []
-    for group in labelled_parts(subject):
-        is_impact = group.aspect is Aspect.IMPACT
-        parts = tuple(
-            part for part in group.parts if not (is_impact and part.facts and reported_facts.issuperset(part.facts))
-        )
-        if parts:
-            groups.append(group._replace(parts=parts))
-    return groups
+
+    def is_reported(part: Part) -> bool:
+        return part.aspect is Aspect.IMPACT and bool(part.facts) and reported_facts.issuperset(part.facts)
+
+    return _without_parts(labelled_parts(subject), is_reported)
 
 
-def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
-    """Return the parts below the state lines, without the quotations that the deciding line shows."""
+def parts_not_in_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+    """Return the explanation without what the state lines and the deciding line already show."""
     shown = "".join(line.text for line in summary.proof(subject.evidence).deciding)
-    groups = parts_not_in_state_lines(subject, summary)
-    return [group for group in groups if not all(part.words and part.words in shown for part in group.parts)]
+    return _without_parts(
+        parts_not_in_state_lines(subject, summary), lambda part: bool(part.words and part.words in shown)
+    )
+
+
+def _without_parts(groups: list[LabelledParts], is_redundant: Callable[[Part], bool]) -> list[LabelledParts]:
+    """Remove the redundant parts, and the groups that this leaves empty."""
+    trimmed = (group._replace(parts=tuple(filterfalse(is_redundant, group.parts))) for group in groups)
+    return [group for group in trimmed if group.parts]
 
 
 def _label(part: Part) -> str:

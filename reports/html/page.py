@@ -20,7 +20,7 @@ from reports.content.differences_table import differences_table
 from reports.content.excerpts import shortened_story
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
-from reports.findings.labelled_parts import further_reading, parts_beside_proof, short_title
+from reports.findings.labelled_parts import further_reading, parts_not_in_proof, short_title
 from reports.findings.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
 from reports.html.answers_table import AnswersTable
 from reports.html.embedded_data import data_block, report_blocks
@@ -134,7 +134,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "most_rows": MOST_ROWS,
         "few_rows": FEW_ROWS,
         "in_english": in_english,
-        "parts_beside_proof": parts_beside_proof,
+        "parts_not_in_proof": parts_not_in_proof,
         "differences": differences_table(report.differences),
         "most_cards": MOST_CARDS,
     }

@@ -160,11 +160,14 @@ def _deciding_line(report: Summary, terminal: Terminal) -> list[str]:
 
 def _footer(steps_left: int, terminal: Terminal) -> list[str]:
     if not steps_left:
-        return terminal.wrapped(Phrase("For the full report, use --all."), style="soft")
+        return terminal.wrapped(
+            Phrase("For the full report, use {option}.", option=terminal.full_view_option), style="soft"
+        )
     text = Phrase.counted(
-        "For {count} more step and the full report, use --all.",
-        "For {count} more steps and the full report, use --all.",
+        "For {count} more step and the full report, use {option}.",
+        "For {count} more steps and the full report, use {option}.",
         steps_left,
+        option=terminal.full_view_option,
     )
     return terminal.wrapped(text, style="soft")
 

@@ -31,6 +31,7 @@ class Terminal(NamedTuple):
     colour: bool = False
     say: Language = ENGLISH
     width: int = WIDTH
+    full_view_option: str = "--all"  # how the reader asks for what a short view leaves out
 
     def paint(self, text: str, style: str | None) -> str:
         """Return `text`, which holds no control characters, in one of COLOURS, or as it is."""

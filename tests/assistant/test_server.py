@@ -159,6 +159,15 @@ def test_why_and_audit_say_what_the_commands_say(ask, place, tool, arguments, wo
     assert " ".join(ask.rows(tool, bundle="nic", **arguments)).split() == expected.split() != []
 
 
+@pytest.mark.parametrize(
+    ("tool", "arguments", "hint"), [("report", {"brief": True}, "brief=false"), ("audit", {}, "everything=true")]
+)
+def test_a_short_answer_names_the_argument_for_the_full_one(ask, tool, arguments, hint):
+    rows = ask.rows(tool, bundle="nic", **arguments)
+    assert hint in rows[-1]
+    assert "--all" not in " ".join(rows)
+
+
 def test_the_brief_report_is_that_of_show(ask, place):
     expected = printed("show", "--brief", place / "shelf/nic").replace(REPEATED, "******").splitlines()
     assert ask.rows("report", bundle="nic", brief=True)[:8] == expected[:8]

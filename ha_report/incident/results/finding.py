@@ -122,9 +122,3 @@ class Finding(NamedTuple):
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
-
-    @property
-    def deciding(self) -> Part | None:
-        """The part with the decisive evidence: a quoted message, or else the first part on the cause that has proof."""
-        proved = (part for aspect in (Aspect.SAID, Aspect.CAUSE) for part in self.parts if part.aspect is aspect)
-        return next((part for part in proved if part.proof), None)

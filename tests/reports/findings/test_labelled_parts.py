@@ -81,6 +81,14 @@ def test_the_page_labels_each_part_and_leaves_the_quotation_to_the_proof(tree):
     assert [text_of(label) for label in parts.iter("dt")] == [LABELS[0], *LABELS[2:]]
 
 
+def test_of_two_quotations_the_explanation_on_the_page_keeps_the_one_that_the_proof_does_not_show():
+    line = Evidence("node02/syslog", 8, "Nov 23 02:01:35 node02 postgres[4]: FATAL: no socket created")
+    second = Part(Aspect.SAID, "The message: no socket created.", (line,), "postgres", "no socket created")
+    finding = FINDING._replace(evidence=(*FINDING.evidence, line), parts=(*FINDING.parts[:2], second))
+    tree = tree_of(page.render(build_report(nic_none(), [finding], version=VERSION)))
+    assert [*map(text_of, tree.findall(".//section[@id='verdict']//dl//blockquote"))] == ["no socket created"]
+
+
 def test_the_proof_on_the_page_is_the_deciding_line(tree):
     first, rest = tree.findall(".//section[@id='verdict']//ul[@class='proof']")
     assert (len(first), len(rest)) == (1, len(FINDING.evidence) - 1)
