@@ -8,7 +8,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.commands.rules import agents_of, capitalized, rule_details
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.rule_summaries import in_general, summary
+from ha_report.diagnosis.rule_summaries import generic_text, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 from ha_report.knowledge.toml_files import rule_texts
@@ -51,7 +51,7 @@ def page() -> str:
 
 def line(row: Symptom) -> str:
     """Return the row of the table for a symptom."""
-    cells = (f"`{row.id}`", capitalized(in_general(row.title)), agents_of(row))
+    cells = (f"`{row.id}`", capitalized(generic_text(row.title)), agents_of(row))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
 
 

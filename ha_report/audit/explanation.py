@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
 from ha_report.audit.simulate_failure import SimulationResult
-from ha_report.diagnosis.reason_chain.attribute_agents import OF_CONNECTIVITY, attribute_setters
+from ha_report.diagnosis.reason_chain.attribute_agents import CONNECTIVITY_AGENTS, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
-from ha_report.diagnosis.reason_chain.origins import followed
+from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.cluster_config.lookups import agent_type, primitives_in
 from ha_report.incident.incident import Incident
@@ -85,8 +85,8 @@ class ScenarioExplainer:
         if attribute is None:
             return cause
         setter = attribute_setters(self._incident).get(attribute.name)
-        is_measured = setter is not None and agent_type(setter.agent) in OF_CONNECTIVITY
-        chain = followed(self._incident, reason) if is_measured else reason
+        is_measured = setter is not None and agent_type(setter.agent) in CONNECTIVITY_AGENTS
+        chain = with_origins(self._incident, reason) if is_measured else reason
         links = [link for link in links_of(chain) if link.kind != CHANGE]
         return cause._replace(
             kind="no-connectivity" if is_measured else "node-attribute",

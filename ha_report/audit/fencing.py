@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice import (
     try_fence_device,
 )
 from ha_report.diagnosis.checks.cluster import allowed_nodes
-from ha_report.diagnosis.checks.fencing import HOST_LISTS, NO_SWITCHES, resets_itself, wrong_targets
+from ha_report.diagnosis.checks.fencing import HOST_LISTS, NON_POWER_AGENTS, uses_watchdog_fencing, wrong_targets
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
@@ -65,7 +65,7 @@ class FencingSetup:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._baseline.cluster.options, "fencing-enabled"):
             return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
-        if resets_itself(self._incident, lost.name):
+        if uses_watchdog_fencing(self._incident, lost.name):
             return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._baseline.members if node is not lost]
         devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
@@ -88,7 +88,7 @@ class FencingSetup:
     def _with_switch_check(self, level: list[DeviceForTarget]) -> list[DeviceForTarget]:
         """Return the devices of a fencing level, marked as faulty if none of them can cut off a hung node."""
         elements = [self._devices[device.name].element for device in level if device.name in self._devices]
-        if not elements or any(element.attrib.get("type") not in NO_SWITCHES for element in elements):
+        if not elements or any(element.attrib.get("type") not in NON_POWER_AGENTS for element in elements):
             return level
         words = {"device": level[0].name, "agent": elements[0].attrib["type"]}
         sentence = Phrase("{device} uses {agent}, which cannot fence a node that hangs or has lost power.", **words)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.checks.measurements import NEAR, durations_of, has_pandas, pauses_of
+from ha_report.diagnosis.checks.measurements import NEAR_LIMIT_SHARE, durations_of, has_pandas, pauses_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.audit import Margin
 
@@ -34,6 +34,6 @@ def _nearest(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
             times=len(rows),
             longest_s=float(worst["seconds"]),
             limit_s=float(worst["limit_s"]),
-            is_near=bool(worst["share"] >= NEAR),
+            is_near=bool(worst["share"] >= NEAR_LIMIT_SHARE),
             shares=tuple(map(float, rows["share"].clip(upper=_PLOT_END).round(2).unique())),
         )

@@ -17,10 +17,10 @@ from ha_report.commands import screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.diagnosis.advice import is_command
-from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
+from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
 from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.diagnosis.rule_summaries import in_general, in_short, summary
+from ha_report.diagnosis.rule_summaries import command_synopsis, generic_text, summary
 from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.build import build
@@ -103,7 +103,7 @@ def _looked_up(words: tuple[str, ...]) -> Iterable[str]:
     found_symptoms = {
         key: row
         for key, row in known_symptoms.items()
-        if _has_all(words, key, in_general(row.title), agents_of(row), *row.anchors)
+        if _has_all(words, key, generic_text(row.title), agents_of(row), *row.anchors)
     }
     if not (found or found_symptoms):
         hint = "".join(
@@ -128,7 +128,7 @@ def listed(known_rules: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) 
     if known_symptoms:
         yield "Symptoms: what agents and daemons say, and what it means"
     for name, symptom in sorted(known_symptoms.items()):
-        yield _entry(name, in_general(symptom.title), column)
+        yield _entry(name, generic_text(symptom.title), column)
 
 
 def _entry(name: str, text: str, column: int) -> str:
@@ -175,7 +175,7 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
     """Yield what a terminal shows of one symptom."""
     yield row.id
     yield ""
-    yield _filled(f"{capitalized(in_general(row.title))}. {in_general(row.cause, is_sentence=True)}")
+    yield _filled(f"{capitalized(generic_text(row.title))}. {generic_text(row.cause, is_sentence=True)}")
     yield ""
     yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
@@ -186,7 +186,7 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
         yield f"Source: {row.source}"
     for candidate in row.candidates:
         yield ""
-        yield _filled(f"Possible cause: {in_general(candidate.say)}")
+        yield _filled(f"Possible cause: {generic_text(candidate.say)}")
         yield from (
             f"  {name}: {value}" for name, value in (("Pattern", candidate.words), ("Test", candidate.test)) if value
         )
@@ -212,16 +212,18 @@ def steps(wanted: Iterable[Step]) -> Iterator[str]:
     incident = build([], Readings())
     for step in wanted:
         if isinstance(step, Advice):
-            arguments = tuple(in_short(_OPTIONAL.sub("", argument)) for argument in step.arguments)
-            for line in lines_of(incident, [step._replace(arguments=arguments)], {}):
+            arguments = tuple(command_synopsis(_OPTIONAL.sub("", argument)) for argument in step.arguments)
+            for line in expand_steps(incident, [step._replace(arguments=arguments)], {}):
                 if is_command(line):
                     yield _PLACEHOLDER.sub(r"<\1>", line)
                 else:
-                    yield in_general(_PLACEHOLDER.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True)
+                    yield generic_text(
+                        _PLACEHOLDER.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True
+                    )
         elif isinstance(step, str) and not is_command(step):
-            yield in_general(step, is_sentence=True)
+            yield generic_text(step, is_sentence=True)
         else:
-            yield in_short(step if isinstance(step, str) else command_of(step))
+            yield command_synopsis(step if isinstance(step, str) else command_of(step))
 
 
 def capitalized(text: str) -> str:

@@ -1,4 +1,4 @@
-"""Defines a rule, a function from the incident to findings, and how sure these findings are."""
+"""Defines `Rule`, a function that derives findings from an incident, and the decorator that declares one."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -18,10 +18,10 @@ class Rule(NamedTuple):
     id: str  # stable: it is in report.json
     # Its arguments are the incident, and with `after_others` or `last_resort` the findings of all other rules.
     find: Callable[..., Iterator[Finding]]
-    topic: Topic = Topic.FAULT  # of its claims
-    depth: Depth = Depth.CAUSE  # the most that they explain
+    topic: Topic = Topic.FAULT  # the topic of all its claims
+    depth: Depth = Depth.CAUSE  # the deepest explanation that its claims can give
     repeats: bool = False  # repeated findings on a node or resource are merged into one with a count
-    general: bool = False  # only names the failed operation: of two equally good explanations, the other stays
+    general: bool = False  # only names the failed operation, so it loses a tie against any other rule
     last_resort: bool = False  # is dropped if any other rule explains the same failure
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     after_others: bool = False  # looks at what no other rule explains
@@ -30,14 +30,14 @@ class Rule(NamedTuple):
         """Yield the findings of the rule; `findings` are those of the other rules."""
         for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
-            # Steps against a trouble have worked if the status shows it, unless the rule knows a better way.
+            # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify or ((watch(incident),) if is_repair else ())
             yield finding._replace(rule=self.id, claim=claim, verify=verify)
 
 
 def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:
-    """Return the decorator that makes a rule of a function; `traits` are the other fields of `Rule`."""
+    """Return a decorator that turns a function into a rule. `traits` are the other fields of `Rule`."""
     return lambda find: Rule(name, find, **traits)
 
 

@@ -27,14 +27,14 @@ def summary(rule: Rule) -> str:
     return first.removeprefix("Say that ").removeprefix("Say ").removeprefix("Yield ").rstrip(".")
 
 
-def in_short(template: str) -> str:
+def command_synopsis(template: str) -> str:
     """Return a command template with its placeholders in angle brackets: "ls -l <DEVICE>"."""
     while (plain := _PLACEHOLDER.sub(lambda match: f"<{match[1].upper()}>", template)) != template:
         template = plain
     return " ".join(template.split())
 
 
-def in_general(template: str, *, is_sentence: bool = False) -> str:
+def generic_text(template: str, *, is_sentence: bool = False) -> str:
     """Return a symptom's text with generic placeholders: "the device … does not exist on the node"."""
     text = without_values(_BARE_PLACEHOLDER.sub(lambda match: _GENERIC_TERMS.get(match[1], match[0]), template))
     return re.sub(r"(?:^|(?<=\. ))(?:the|an?)\b", lambda match: match[0].capitalize(), text) if is_sentence else text

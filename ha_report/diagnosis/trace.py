@@ -1,4 +1,4 @@
-"""The trace of a diagnosis: each claim with its hypotheses and edges, and why it led or lost."""
+"""Formats the output of `--trace`: each claim with its hypotheses, its edges and the reason for its rank."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -17,44 +17,47 @@ from ha_report.times import utc
 
 
 def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:
-    """Yield the lines of the trace, the claims in the order of the findings; `claims` are those of `diagnosis`, masked."""
+    """Yield the lines of the trace, in the order of the findings. `claims` are masked copies of `diagnosis.claims`."""
     edges: dict[int, list[str]] = defaultdict(list)
     for source, relation, target in diagnosis.edges:
         for number in (source, target):
             edges[number].append(f"#{source + 1} {relation.value} #{target + 1}")
-    places = dict(_places(diagnosis.ranks))
-    for number in (*places, *(number for number in range(len(claims)) if number not in places)):
+    explanations = dict(_rank_explanations(diagnosis.ranks))
+    for number in (*explanations, *(number for number in range(len(claims)) if number not in explanations)):
         finding = with_shown_confidence(claims[number])
         names = sorted(affected_resources(incident, finding))
         yield f"#{number + 1} {finding.rule}{f' ({finding.symptom})' if finding.symptom else ''}: {finding.title}"
-        yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_word(finding.claim.depth)}"
+        yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_format_enum(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
         for basis, confidence, clause, is_chosen in finding.claim.tested:
             yield f"  hypothesis: {confidence}, {basis}{', chosen' * is_chosen}: {clause}"
         yield from (f"  edge: {edge}" for edge in edges[number])
-        if number in places:
+        if number in explanations:
             rank = diagnosis.ranks[number]
-            yield f"  rank: {'; '.join(_key(rank, name) for name in Rank._fields)}"
+            yield f"  rank: {'; '.join(_format_rank_field(rank, name) for name in Rank._fields)}"
         reason = "dropped" if edges[number] else "dropped: it does not explain the outage"
-        yield f"  result: {places.get(number, reason)}"
+        yield f"  result: {explanations.get(number, reason)}"
 
 
-def _places(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
-    """Yield for each claim that stays the first key in which it loses to the one before."""
+def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
+    """Yield each kept claim's number, and the first rank field on which it loses to the previous claim."""
     yield from ((number, "leads") for number in list(ranks)[:1])
     for before, number in pairwise(ranks):
         keys = (name for name in Rank._fields if getattr(ranks[before], name) != getattr(ranks[number], name))
         key = next(keys, None)
-        yield number, f"follows #{before + 1} by {_key(ranks[number], key)}" if key else f"ties with #{before + 1}"
+        yield (
+            number,
+            f"follows #{before + 1} by {_format_rank_field(ranks[number], key)}" if key else f"ties with #{before + 1}",
+        )
 
 
-def _key(rank: Rank, name: str) -> str:
+def _format_rank_field(rank: Rank, name: str) -> str:
     words = {
-        "urgency": _word(rank.urgency),
+        "urgency": _format_enum(rank.urgency),
         "is_advice": "yes" if rank.is_advice else "no",
         "severity": SEVERITIES[rank.severity],
-        "outage": _word(rank.outage),
+        "outage": _format_enum(rank.outage),
         "spared_nodes": "yes" if rank.spared_nodes else "no",
         "later_incidents": str(rank.later_incidents),
         "confidence": CONFIDENCES[rank.confidence],
@@ -63,5 +66,5 @@ def _key(rank: Rank, name: str) -> str:
     return f"{name.removeprefix('is_').removesuffix('_us').replace('_', ' ')}: {words[name]}"
 
 
-def _word(value: Enum) -> str:
+def _format_enum(value: Enum) -> str:
     return value.name.lower().replace("_", " ")

@@ -17,11 +17,11 @@ _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, 
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
-def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
+def unexplained_reset_steps(incident: Incident, end: BootEnd) -> Iterator[str]:
     """Yield the steps for a machine that went down without logging why, or whose last lines are missing."""
     node = end.boot.node
     if end.how is ShutdownKind.UNKNOWN:
-        yield from find_out(incident, node, end.time_us)
+        yield from previous_boot_steps(incident, node, end.time_us)
         return
     yield Phrase(
         "The logs of {node} do not show the reason. Check the event log of its BMC or hypervisor, and its console."
@@ -30,13 +30,13 @@ def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
     )
 
 
-def find_out(incident: Incident, node: str, time_us: int) -> Iterator[str]:
+def previous_boot_steps(incident: Incident, node: str, time_us: int) -> Iterator[str]:
     """Yield how to read what a machine logged before it went down."""
     yield Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node)
     yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
 
 
-def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Iterator[str]:
+def stall_steps(incident: Incident, node: str, seconds: float | None) -> Iterator[str]:
     """Yield the steps to find out why a machine froze, and to make the cluster tolerate such pauses."""
     yield Phrase(
         "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"

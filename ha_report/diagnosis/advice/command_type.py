@@ -112,7 +112,7 @@ class Command(str):
 
     def filled(self, names: Mapping[str, str]) -> Command | None:
         """Fill in the placeholders, or return None if a value is missing."""
-        text = filled_in(self.text, {name: shlex.quote(value) for name, value in real(names).items()})
+        text = filled_in(self.text, {name: shlex.quote(value) for name, value in concrete_values(names).items()})
         return None if text is None else self.reworded(text)
 
     def for_each_disk(self, names: Mapping[str, str]) -> tuple[Command, ...]:
@@ -134,7 +134,7 @@ class Command(str):
         return Command, (self.text, self._effect, self.node, self.warning)
 
 
-def real(names: Mapping[str, str]) -> dict[str, str]:
+def concrete_values(names: Mapping[str, str]) -> dict[str, str]:
     """Return only the values that come from the data, without generic Phrases such as "the node"."""
     return {name: value for name, value in names.items() if value and not isinstance(value, Phrase)}
 

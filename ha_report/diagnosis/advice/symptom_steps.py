@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.command_type import Command, filled_in, is_command, real
+from ha_report.diagnosis.advice.command_type import Command, concrete_values, filled_in, is_command
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
 from ha_report.translation import Phrase
 
 
-def lines_of(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
+def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
     """Yield a symptom's steps with their placeholders filled in.
 
     A command with a missing value is omitted, and so is a sentence that introduces only such commands.
@@ -43,6 +43,6 @@ def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> It
 
 def _call_advice(incident: Incident, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
     """Call the advice function that a step names. The result is empty if an argument has a missing value."""
-    values = [filled_in(argument, real(names)) for argument in step.arguments]
+    values = [filled_in(argument, concrete_values(names)) for argument in step.arguments]
     lines = None if None in values else getattr(advice, step.function)(incident, *values)
     return (lines,) if isinstance(lines, str) else lines or ()

@@ -1,11 +1,11 @@
-"""What several checks ask about the cluster: its nodes, its resources, where these may run, and corosync's settings."""
+"""Look-ups shared by the checks: the cluster's nodes, its resources, where they may run, and corosync's settings."""
 
 from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
-from ha_report.diagnosis.checks.verdicts import NO_CIB, Unmet
+from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
 from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
@@ -28,7 +28,7 @@ from ha_report.placement.cib_at_time import scheduled
 from ha_report.placement.model import Resource, ResourceKind, Role, with_ancestors
 from ha_report.translation import Phrase
 
-TWO = 2
+TWO_NODES = 2
 REMOTE = "ocf:pacemaker:remote"
 _DEFAULT_TIMEOUT_MS = 20_000  # of operations
 _TOKEN_COEFFICIENT_MS = 650  # corosync.conf(5)
@@ -39,20 +39,24 @@ def configuration_of(incident: Incident) -> Configuration:
     return next(configurations(incident), Configuration("none"))
 
 
-def needs_configuration(incident: Incident) -> Unmet:
-    """Return what a check lacks if no file has the configuration."""
+def needs_configuration(incident: Incident) -> UnmetCondition:
+    """Require a configuration: return the missing file if there is none."""
     return None if any(configurations(incident)) else [NO_CIB]
 
 
 @per_incident
-def is_whole(incident: Incident) -> bool:
-    """Say whether the configuration proves that what it lacks is not configured."""
+def is_configuration_complete(incident: Incident) -> bool:
+    """Say whether the configuration is complete, so that anything absent from it is really not configured."""
     configuration = configuration_of(incident)
     is_built = bool(configuration.nodes)  # a CIB that was built offline has no properties
-    return configuration.is_whole and bool(configuration.properties or is_built) and not is_cut_off(incident)
+    return (
+        configuration.is_whole
+        and bool(configuration.properties or is_built)
+        and not is_configuration_truncated(incident)
+    )
 
 
-def is_cut_off(incident: Incident) -> bool:
+def is_configuration_truncated(incident: Incident) -> bool:
     """Say whether the end of the configuration's file is missing."""
     incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
     return any(file.facts is configuration_of(incident) and file.file in incomplete for file in incident.facts)
@@ -78,7 +82,7 @@ def _is_device(resource: ConfiguredResource) -> bool:
     return (resource.agent or "").startswith("stonith:")
 
 
-def using(incident: Incident, *agents: str) -> list[ConfiguredResource]:
+def resources_with_agent(incident: Incident, *agents: str) -> list[ConfiguredResource]:
     """Return the primitives and fence devices with these agents, which are named without class and provider."""
     return [resource for resource in _all_primitives(incident) if agent_type(resource.agent) in agents]
 
@@ -98,7 +102,10 @@ def meta_of(incident: Incident, resource: ConfiguredResource, name: str) -> tupl
 
 
 def timeout_ms(incident: Incident, resource: ConfiguredResource, operation: str, interval_ms: int | None = None) -> int:
-    """Return the timeout of an operation; of several monitors the longest, unless one has this interval."""
+    """Return an operation's timeout.
+
+    Among several monitors, use the one with this interval, or else the longest timeout.
+    """
     configuration = configuration_of(incident)
     default = configuration.op_defaults.get("timeout") or configuration.properties.get("default-action-timeout")
     default_ms = milliseconds(default) or _DEFAULT_TIMEOUT_MS
@@ -108,7 +115,7 @@ def timeout_ms(incident: Incident, resource: ConfiguredResource, operation: str,
 
 
 def seconds(duration_ms: float) -> str:
-    """Return a duration in seconds as a sentence has it: "20", "0.8"."""
+    """Format milliseconds as seconds for a sentence: "20", "0.8"."""
     return f"{duration_ms / 1000:.1f}".removesuffix(".0")
 
 
@@ -122,19 +129,19 @@ def full_nodes(incident: Incident) -> list[str]:
     return names or [member.name for member in node_list(incident) if member.name]
 
 
-def on_each(values: dict[str, str]) -> str:
-    """Return "eth0 on node01 and ens3 on node02"; of the nodes with the same value the first."""
-    firsts = {value: node for node, value in reversed(values.items())}
+def values_by_node(values: dict[str, str]) -> str:
+    """Format values as "eth0 on node01 and ens3 on node02", naming only the first node with each value."""
+    first_nodes = {value: node for node, value in reversed(values.items())}
     return listed(
         Phrase("{devices} on {node}", devices=value, node=node)
         for node, value in values.items()
-        if firsts[value] == node
+        if first_nodes[value] == node
     )
 
 
 @per_incident
 def rows_of_node(incident: Incident, node: str, field: str) -> dict[str, Any]:
-    """Return one kind of a node's facts by their names or paths."""
+    """Return one field of a node's system facts, indexed by name or path."""
     return {row[0]: row for row in getattr(system_of(incident, node), field)}
 
 
@@ -144,11 +151,11 @@ class CheckedService(NamedTuple):
     configured: ConfiguredResource
     instances: list[Resource]
     runs_on: list[str]
-    spares: list[str]  # the other nodes that the constraints allow; those left by moves do not count
-    absent: frozenset[str]  # the nodes that take no resource now
+    spares: list[str]  # the other nodes that the constraints allow, ignoring constraints left by moves
+    absent: frozenset[str]  # the nodes that cannot run resources now
 
     def has_no_spare_but(self, nodes: Iterable[str]) -> bool:
-        """Say whether the loss of one node leaves it none, if it cannot start on `nodes`."""
+        """Say whether the service would have nowhere to fail over to if it could not start on `nodes`."""
         usable = (set(self.spares) - self.absent) or set(self.spares)
         return len(self.runs_on) <= 1 and usable <= set(nodes)
 
@@ -163,7 +170,7 @@ def services(incident: Incident) -> list[CheckedService]:
         instances = instances_of(incident).get(resource.id)
         if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
-            allowed = _allowed_with_companions(incident, instances[0])
+            allowed = _allowed_with_colocations(incident, instances[0])
             spares = [node for node in allowed if node not in runs_on]
             found.append(CheckedService(resource, instances, runs_on, spares, absent))
     return found
@@ -181,8 +188,8 @@ def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     return dict(found)
 
 
-def _allowed_with_companions(incident: Incident, resource: Resource) -> list[str]:
-    """Return the nodes that are allowed for a resource and for all that it must run with."""
+def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[str]:
+    """Return the nodes allowed for a resource and for everything that it must be colocated with."""
     allowed = allowed_nodes(incident, resource, LEFT_BY_MOVES)
     waiting, seen = [resource], {resource}
     while waiting:
@@ -198,9 +205,9 @@ def _allowed_with_companions(incident: Incident, resource: Resource) -> list[str
 
 @per_incident
 def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ...] = ()) -> list[str]:
-    """Return the nodes that location constraints allow, without the constraints whose ids begin with `ignored`.
+    """Return the nodes that location constraints allow, skipping constraints whose ids begin with `ignored`.
 
-    The health of nodes does not count, as it passes.
+    Node health is ignored, since it is temporary.
     """
     cib = scheduled(incident)
     nodes = [node for node in cib.cluster.nodes if not node.is_in_bundle] if cib else []
@@ -261,5 +268,5 @@ def token_ms(incident: Incident) -> int | None:
     default = (3000 if version >= (3, 1) else 1000) if version and corosync_settings(incident) else None
     token = corosync_number(incident, "totem.token") or default
     coefficient = corosync_number(incident, "totem.token_coefficient")
-    further_nodes = max(0, len(node_list(incident)) - TWO) if not version or version >= (2,) else 0
+    further_nodes = max(0, len(node_list(incident)) - TWO_NODES) if not version or version >= (2,) else 0
     return token and token + further_nodes * (_TOKEN_COEFFICIENT_MS if coefficient is None else coefficient)

@@ -14,25 +14,25 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, is_suse
 from ha_report.diagnosis.checks.cluster import (
-    TWO,
+    TWO_NODES,
     corosync_files,
     corosync_number,
     corosync_settings,
     corosync_source,
     full_nodes,
     has_quorum_device,
-    is_whole,
+    is_configuration_complete,
     needs_configuration,
     node_count,
-    on_each,
+    resources_with_agent,
     token_ms,
-    using,
+    values_by_node,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
-    Lacks,
-    Unmet,
+    MissingInput,
+    UnmetCondition,
     Verdicts,
     Violation,
     Words,
@@ -50,24 +50,27 @@ from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
 _SHARED = ("totem.", "quorum.", "nodelist.")
-_OF_NODE = when_used(r"nodelist\.node\.(\d+)\.(.+)")
-# Corosync adds keys of its own, so only of these is it known that they came from a file.
+_NODE_SETTING = when_used(r"nodelist\.node\.(\d+)\.(.+)")
+# Keys that can only come from corosync.conf; corosync adds others at run time.
 _FROM_FILE = when_used(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
 _DOWN = when_used(r"^disconnected|FAULTY|^dead")
-_MOST_SETTINGS = 3  # that get a fault of their own
+_MOST_SETTINGS = 3  # differing settings that are reported
 
 
-def _needs_corosync(incident: Incident) -> Unmet:
+def _needs_corosync(incident: Incident) -> UnmetCondition:
     if corosync_settings(incident):
         return None
-    return [] if is_heartbeat(incident) else [Lacks("corosync.conf")]
+    return [] if is_heartbeat(incident) else [MissingInput("corosync.conf")]
 
 
 def _comparable(settings: Mapping[str, SystemSetting]) -> dict[str, SystemSetting]:
-    """Return the settings that all nodes must have alike, with nodes under their ids: their order does not matter."""
+    """Return the settings that must match on all nodes.
+
+    Node entries are keyed by id, since their order is irrelevant.
+    """
     found = {}
     for name, setting in settings.items():
-        if node := _OF_NODE.fullmatch(name):
+        if node := _NODE_SETTING.fullmatch(name):
             keys = (settings.get(f"nodelist.node.{node[1]}.{key}") for key in ("nodeid", "ring0_addr"))
             found[f"nodelist.node[{next((key.value for key in keys if key), node[1])}].{node[2]}"] = setting
         elif name.startswith(_SHARED) and not name.startswith("totem.interface.") and name != "totem.nodeid":
@@ -82,12 +85,12 @@ def _value(setting: SystemSetting | None) -> str:
 @check("corosync-same-files", _needs_corosync)
 def _same_files(incident: Incident) -> Verdicts:
     files = {node: _comparable(rows) for node, rows in corosync_files(incident, "settings").items() if node}
-    yield PASSED if len(files) >= min(TWO, node_count(incident)) else Lacks("corosync.conf")
+    yield PASSED if len(files) >= min(TWO_NODES, node_count(incident)) else MissingInput("corosync.conf")
     names = dict.fromkeys(name for rows in files.values() for name in rows)
     different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
     for name in different[:_MOST_SETTINGS]:
         sources = [rows[name].source for rows in files.values() if name in rows]
-        values = on_each({node: _value(rows.get(name)) for node, rows in files.items()})
+        values = values_by_node({node: _value(rows.get(name)) for node, rows in files.items()})
         yield Violation("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
@@ -95,7 +98,7 @@ def _same_files(incident: Incident) -> Verdicts:
 def _loaded(incident: Incident) -> Verdicts:
     dumps = {node: rows for node, rows in corosync_files(incident, "loaded").items() if "totem.version" in rows}
     files = corosync_files(incident, "settings")
-    yield PASSED if dumps.keys() & files.keys() else Lacks("corosync.dump" if files else "corosync.conf")
+    yield PASSED if dumps.keys() & files.keys() else MissingInput("corosync.dump" if files else "corosync.conf")
     for node in (node for node in dumps if node in files):
         file, running = _comparable(files[node]), _comparable(dumps[node])
         names = [*file, *(name for name in running if name not in file and _FROM_FILE.fullmatch(name))]
@@ -113,7 +116,7 @@ def _token(incident: Incident) -> Verdicts:
     if guide is None:
         return
     if token is None:
-        yield Lacks("corosync.dump")
+        yield MissingInput("corosync.dump")
     elif token >= guide["token"]:
         yield PASSED
     else:
@@ -125,9 +128,17 @@ def _token(incident: Incident) -> Verdicts:
 
 
 def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Return the first guide for this platform: a cloud shows in the agents, and one without agents is for SUSE Linux."""
+    """Return the vendor guide for this platform.
+
+    Clouds are recognized by their agents; a guide without agents is SUSE's.
+    """
     return next(
-        (row for row in guides if (using(incident, *row["agents"]) if row["agents"] else is_suse(incident))), None
+        (
+            row
+            for row in guides
+            if (resources_with_agent(incident, *row["agents"]) if row["agents"] else is_suse(incident))
+        ),
+        None,
     )
 
 
@@ -135,12 +146,12 @@ def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] |
 def _consensus(incident: Incident) -> Verdicts:
     consensus, token = corosync_number(incident, "totem.consensus"), token_ms(incident)
     if consensus is not None and token is None:
-        yield Lacks("corosync.dump")
+        yield MissingInput("corosync.dump")
     elif consensus is None or token is None or consensus >= token * 6 // 5:
         yield PASSED
     else:
         yield Violation(
-            "below-token" if consensus < token and node_count(incident) > TWO else "short",
+            "below-token" if consensus < token and node_count(incident) > TWO_NODES else "short",
             [corosync_source(incident, name) for name in ("totem.consensus", "totem.token")],
             [cluster_daemons.COROSYNC_TIMES],
             consensus=consensus,
@@ -156,7 +167,7 @@ def _links(incident: Incident) -> Verdicts:
         for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
             if link.state and link.peer != str(getattr(file.facts, "local_id", "")):
                 states[file.node, link.name][link.peer] = link
-    yield PASSED if states else Lacks("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
+    yield PASSED if states else MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
     for (node, name), links in states.items():
         # All links to a node are down while that node is.
         down = [
@@ -184,24 +195,30 @@ def _two_node(incident: Incident) -> Verdicts:
         return
     if is_set and has_quorum_device(incident):
         yield Violation("with-device", sources, steps, verify=[QUORUM])
-    elif is_set and count > TWO:
+    elif is_set and count > TWO_NODES:
         yield Violation("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
     elif is_set and corosync_number(incident, "quorum.auto_tie_breaker"):
         sources.append(corosync_source(incident, "quorum.auto_tie_breaker"))
         yield Violation("with-tie-breaker", sources, steps, verify=[QUORUM])
-    elif count == TWO and not is_set and not has_quorum_device(incident):
+    elif count == TWO_NODES and not is_set and not has_quorum_device(incident):
         if properties_of(incident).get("no-quorum-policy") == "ignore":
             return
-        is_plain = corosync_number(incident, "quorum.expected_votes") in (None, TWO)
-        yield Violation("unset", sources, steps, at_most=failing_if(is_plain and is_whole(incident)), verify=[QUORUM])
-    elif count == TWO:
+        has_default_votes = corosync_number(incident, "quorum.expected_votes") in (None, TWO_NODES)
+        yield Violation(
+            "unset",
+            sources,
+            steps,
+            at_most=failing_if(has_default_votes and is_configuration_complete(incident)),
+            verify=[QUORUM],
+        )
+    elif count == TWO_NODES:
         yield PASSED
 
 
 @check("even-nodes", _needs_corosync)
 def _even_nodes(incident: Incident) -> Verdicts:
     count = node_count(incident)
-    if count <= TWO or not _has_votequorum(incident):
+    if count <= TWO_NODES or not _has_votequorum(incident):
         return
     votes = sum(member.votes if member.votes is not None else 1 for member in node_list(incident)) or count
     if votes % 2 or has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker"):
@@ -212,12 +229,12 @@ def _even_nodes(incident: Incident) -> Verdicts:
 
 @check("quorum-policy", needs_configuration)
 def _quorum_policy(incident: Incident) -> Verdicts:
-    has_more = len(full_nodes(incident)) > TWO
+    has_more_than_two = len(full_nodes(incident)) > TWO_NODES
     if properties_of(incident).get("no-quorum-policy") != "ignore":
-        yield PASSED if is_whole(incident) else NO_CIB
-    elif has_more or fencing_is_off(incident):
+        yield PASSED if is_configuration_complete(incident) else NO_CIB
+    elif has_more_than_two or fencing_is_off(incident):
         steps = tuple(require_quorum(incident)) or turn_on_fencing(incident)
         sources = [property_source(incident, "no-quorum-policy")]
-        yield Violation("more-nodes" if has_more else "two-nodes", sources, steps, verify=[QUORUM])
+        yield Violation("more-nodes" if has_more_than_two else "two-nodes", sources, steps, verify=[QUORUM])
     else:
-        yield PASSED  # fencing decides which of the two goes on
+        yield PASSED  # fencing decides which of the two nodes survives

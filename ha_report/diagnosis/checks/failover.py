@@ -14,16 +14,16 @@ from ha_report.diagnosis.advice import (
     start_cluster,
 )
 from ha_report.diagnosis.checks.cluster import (
-    TWO,
+    TWO_NODES,
     CheckedService,
     allowed_nodes,
     configuration_of,
     full_nodes,
-    is_whole,
+    is_configuration_complete,
     needs_configuration,
     services,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdicts, Violation, check, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
 from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, is_of_promotion
 from ha_report.incident.cluster_config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.incident import Incident
@@ -41,7 +41,7 @@ from ha_report.placement.model import Resource, ResourceKind
 
 @check("leftover-constraints", needs_configuration)
 def _leftover_constraints(incident: Incident) -> Verdicts:
-    yield PASSED if is_whole(incident) else NO_CIB
+    yield PASSED if is_configuration_complete(incident) else NO_CIB
     for constraint in configuration_of(incident).constraints:
         if (constraint.id or "").startswith(LEFT_BY_MOVES) and constraint.resources:
             yield from _leftover(incident, constraint, constraint.resources[0])
@@ -53,19 +53,21 @@ def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(LEFT_BY_MOVES)):
         return  # its lifetime has ended
     nodes = len(allowed_nodes(incident, resource)) if resource else None
-    is_lasting = "date" not in constraint.text.split()  # one with a lifetime ends by itself
+    is_permanent = "date" not in constraint.text.split()  # one with a lifetime ends by itself
     if (constraint.id or "").startswith("cli-prefer-"):
         kind, is_proven = "preference", False
     elif is_of_promotion(constraint):
-        kind, is_proven = "promotion", nodes == TWO
+        kind, is_proven = "promotion", nodes == TWO_NODES
     else:
-        is_proven = resource is not None and (nodes or 0) < TWO <= len(allowed_nodes(incident, resource, LEFT_BY_MOVES))
+        is_proven = resource is not None and (nodes or 0) < TWO_NODES <= len(
+            allowed_nodes(incident, resource, LEFT_BY_MOVES)
+        )
         kind = "last-node" if is_proven else "ban"
     yield Violation(
         kind,
         [constraint.source],
         [clear_bans(incident, name)],
-        at_most=failing_if(is_proven and is_lasting),
+        at_most=failing_if(is_proven and is_permanent),
         resource=name,
         constraint=constraint.id,
         target=constraint.node or _node_in(incident, constraint),
@@ -86,16 +88,16 @@ def _fail_counts(incident: Incident) -> Verdicts:
     failed = [node for node in cib.cluster.nodes if any(name.startswith("fail-count") for name in node.attributes)]
     for service in services(incident):
         name, instance = service.configured.id, service.instances[0]
-        barred = [
+        banned = [
             node for node in failed if node.name in service.spares and reaches_threshold(cib.cluster, instance, node)
         ]
-        if not barred:
+        if not banned:
             yield PASSED
             continue
-        names = [node.name for node in barred]
+        names = [node.name for node in banned]
         yield Violation(
             "barred",
-            [cib.source(fail_count(cib.cluster, instance, node).line) for node in barred],
+            [cib.source(fail_count(cib.cluster, instance, node).line) for node in banned],
             [CLEAN_UP, *(cleanup(incident, name, node) for node in names)],
             at_most=failing_if(service.has_no_spare_but(names) and not instance.failure_timeout_ms),
             resource=name,
@@ -110,22 +112,24 @@ def _maintenance(incident: Incident) -> Verdicts:
         steps = set_property(incident, "maintenance-mode", "false")
         yield Violation("cluster", [property_source(incident, "maintenance-mode")], steps)
         return
-    yield PASSED if is_whole(incident) else NO_CIB
+    yield PASSED if is_configuration_complete(incident) else NO_CIB
     for node, attributes in configuration.nodes.items():
         if is_true(attributes.get("maintenance")):
             steps = node_command(incident, "unmaintenance", node)
             yield Violation("node", _node_lines(incident, node, "maintenance"), steps, node=node)
     for resource in configuration.resources:
-        is_held = is_true(resource.meta.get("maintenance"))
-        if is_held or boolean(resource.meta.get("is-managed")) is False:
+        is_in_maintenance = is_true(resource.meta.get("maintenance"))
+        if is_in_maintenance or boolean(resource.meta.get("is-managed")) is False:
             states = (state for name in primitives_in(incident, resource.id) for state in states_of(incident, name))
             yield Violation(
                 "resource",
                 [resource.source],
-                set_meta(incident, resource.id, "maintenance", "false") if is_held else manage(incident, resource.id),
+                set_meta(incident, resource.id, "maintenance", "false")
+                if is_in_maintenance
+                else manage(incident, resource.id),
                 at_most=failing_if(any(state.runs for state in states)),
                 resource=resource.id,
-                setting="maintenance=true" if is_held else "is-managed=false",
+                setting="maintenance=true" if is_in_maintenance else "is-managed=false",
             )
 
 
@@ -142,7 +146,7 @@ def _spare_node(incident: Incident) -> Verdicts:
     states = {node.name: (node.state or "").lower() for node in incident.nodes if node.name in full_nodes(incident)}
     is_listed = any(node.state for snapshot in incident.snapshots for node in snapshot.nodes)  # logs may omit nodes
     if not is_listed or not states or not all(states.values()):
-        yield Lacks("crm_mon.txt")
+        yield MissingInput("crm_mon.txt")
         return
     absent = [name for name, state in states.items() if "standby" in state or "offline" in state]
     remote = [node for node in incident.nodes if "remote" in node.roles and node.state == "online"]
@@ -154,7 +158,7 @@ def _spare_node(incident: Incident) -> Verdicts:
             "offline" if is_offline else "standby",
             _node_lines(incident, name, "" if is_offline else "standby"),
             [start_cluster(incident).on(name)] if is_offline else node_command(incident, "unstandby", name),
-            at_most=failing_if(len(states) - len(absent) + len(remote) < TWO),
+            at_most=failing_if(len(states) - len(absent) + len(remote) < TWO_NODES),
             node=name,
         )
 
@@ -166,21 +170,21 @@ def _capacity(incident: Incident) -> Verdicts:
         yield NO_CIB
     elif placement_strategy(cib.cluster) != "default":
         moving: dict[str, list[Resource]] = defaultdict(list)
-        for service in filter(_moves, services(incident)):
+        for service in filter(_needs_failover_capacity, services(incident)):
             moving[service.runs_on[0]].append(service.instances[0])
         for node, resources in moving.items():
-            yield _room_for(incident, cib, node, resources) or PASSED
+            yield _capacity_shortage(incident, cib, node, resources) or PASSED
 
 
-def _moves(service: CheckedService) -> bool:
+def _needs_failover_capacity(service: CheckedService) -> bool:
     """Say whether a service needs room on another node when its own is lost."""
     instance = service.instances[0]
     stays = instance.assigned_to is not None and service.runs_on == [instance.assigned_to.name]
     return stays and bool(service.spares) and instance.outermost.kind != ResourceKind.CLONE
 
 
-def _room_for(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
-    """Return the first kind of capacity of which the other nodes together have too little left."""
+def _capacity_shortage(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
+    """Return a fault if the other nodes together lack the capacity for the resources of the node `lost`."""
     others = [node for node in cib.cluster.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()
     for resource in resources:

@@ -12,7 +12,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import (
     REMOTE,
-    TWO,
+    TWO_NODES,
     allowed_nodes,
     configuration_of,
     corosync_number,
@@ -20,17 +20,17 @@ from ha_report.diagnosis.checks.cluster import (
     full_nodes,
     has_quorum_device,
     instances_of,
-    is_whole,
+    is_configuration_complete,
     needs_configuration,
     node_count,
     primitives,
-    using,
+    resources_with_agent,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
-    Lacks,
-    Unmet,
+    MissingInput,
+    UnmetCondition,
     Verdicts,
     Violation,
     Words,
@@ -66,16 +66,16 @@ HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000
 _SHORTEST_FENCING_MS = 5000  # to log in, switch, and see the new state
 _RANDOM_DELAY = "15s"
-# Agents that switch nothing: one waits for a message of the crash kernel, the other decides whether its level goes on.
-NO_SWITCHES = ("fence_kdump", "fence_heuristics_ping")
+# Agents that do not control power: one waits for the crash kernel's message, the other only gates its fencing level.
+NON_POWER_AGENTS = ("fence_kdump", "fence_heuristics_ping")
 WATCHDOG = "fence_watchdog"
-_NEED_NO_DELAY = (*STORAGE_AGENTS, *NO_SWITCHES, WATCHDOG)
+_NEED_NO_DELAY = (*STORAGE_AGENTS, *NON_POWER_AGENTS, WATCHDOG)
 _ADDRESSES, _PLUGS = ("ip", "ipaddr"), ("plug", "port")
-_OF_ADDRESS = ("ipport", "target", "switch", "systems_uri", "managed", "region", "zone", "resourceGroup")
-_READS = ("monitor", "status", "metadata", "list")
+_ADDRESS_QUALIFIERS = ("ipport", "target", "switch", "systems_uri", "managed", "region", "zone", "resourceGroup")
+_READ_ONLY_ACTIONS = ("monitor", "status", "metadata", "list")
 
 
-def _needs_fencing(incident: Incident) -> Unmet:
+def _needs_fencing(incident: Incident) -> UnmetCondition:
     return [] if fencing_is_off(incident) else None
 
 
@@ -85,12 +85,12 @@ def _fencing_enabled(incident: Incident) -> Verdicts:
     if fencing_is_off(incident):
         yield Violation("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
     else:
-        yield PASSED if is_whole(incident) else NO_CIB
+        yield PASSED if is_configuration_complete(incident) else NO_CIB
 
 
 @per_incident
 def _targets(incident: Incident) -> dict[str, set[str] | None]:
-    """Return the nodes of each device, in lower case; None if the device is asked for them, or takes any."""
+    """Map each device to its target nodes in lower case, or to None if they are not listed statically."""
     found: dict[str, set[str] | None] = {}
     for device in devices(incident):
         board = device.parameters["hostname"] if _host_lists(device) == ["hostname"] else ""
@@ -101,7 +101,7 @@ def _targets(incident: Incident) -> dict[str, set[str] | None]:
 
 
 def _host_lists(device: ConfiguredResource) -> list[str]:
-    """Return the parameters that name a device's nodes; the plugin of cluster-glue for a management board has its own."""
+    """Return the parameters that list a device's targets. external/ipmi of cluster-glue uses "hostname" for this."""
     lists = [name for name in HOST_LISTS if name in device.parameters]
     is_board = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
     return lists or (["hostname"] if is_board else [])
@@ -115,36 +115,41 @@ def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
         for device in devices(incident)
         if node.lower() in (targets[device.id] or {node.lower()})
         and not is_disabled(incident, device.id)
-        and agent_type(device.agent) not in NO_SWITCHES
+        and agent_type(device.agent) not in NON_POWER_AGENTS
     ]
 
 
-def resets_itself(incident: Incident, node: str) -> bool:
+def uses_watchdog_fencing(incident: Incident, node: str) -> bool:
     """Say whether the cluster relies on a node's watchdog: `node_does_watchdog_fencing()` of Pacemaker's fencer."""
-    lists = [_targets(incident)[device.id] for device in using(incident, WATCHDOG)]
+    lists = [_targets(incident)[device.id] for device in resources_with_agent(incident, WATCHDOG)]
     return fences_by_watchdog(incident) and all(hosts is None or node.lower() in hosts for hosts in lists)
 
 
 def plug_of(device: ConfiguredResource, node: str) -> str:
-    """Return the name under which the fencer passes a node to an agent, unless the device has a plug of its own."""
+    """Return the plug that pcmk_host_map assigns to a node, or else the node's name."""
     return next((plug for host, plug in host_map(device.parameters).items() if host.lower() == node.lower()), node)
 
 
 def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
-    """Return the address and the plug that a device switches for a node; None if the configuration does not tell."""
+    """Return a key for the outlet that a device switches to fence a node, or None if the configuration does not show it."""
     values = device.parameters
     address = next((values[name] for name in _ADDRESSES if name in values), "")
-    own = next((values[name] for name in _PLUGS if values.get(name, "dynamic") != "dynamic"), None)
+    fixed_plug = next((values[name] for name in _PLUGS if values.get(name, "dynamic") != "dynamic"), None)
     if device.by_rule or "port_as_ip" in values or agent_type(device.agent) in (*STORAGE_AGENTS, WATCHDOG):
         return None
     if agent_type(device.agent) in BOARD_AGENTS:
-        return (address, "", *(values.get(name, "") for name in _OF_ADDRESS)) if address else None
-    return address, own or plug_of(device, node), *(values.get(name, "") for name in _OF_ADDRESS), address or device.id
+        return (address, "", *(values.get(name, "") for name in _ADDRESS_QUALIFIERS)) if address else None
+    return (
+        address,
+        fixed_plug or plug_of(device, node),
+        *(values.get(name, "") for name in _ADDRESS_QUALIFIERS),
+        address or device.id,
+    )
 
 
 @per_incident
 def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
-    """Return where a device switches another machine than its target, or none; each with the nodes that this concerns."""
+    """Return a fault and the affected nodes for each device that would fence the wrong machine, or none at all."""
     nodes, targets = full_nodes(incident), _targets(incident)
     pairs = [(device, node) for node in nodes for device in devices_for(incident, node) if targets[device.id]]
     outlets: dict[tuple[str, ...], dict[str, ConfiguredResource]] = {}
@@ -164,7 +169,7 @@ def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
             found.append((Violation("other-node", sources, steps, **words), {node}))
     action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
     for device in devices(incident):
-        if device.parameters.get(action) in _READS and _nodes_of(incident, device):
+        if device.parameters.get(action) in _READ_ONLY_ACTIONS and _nodes_of(incident, device):
             sources, steps = [device.parameter_sources.get(action)], [show_resource(incident, device.id)]
             fault = Violation(
                 "no-action", sources, steps, resource=device.id, setting=f"{action}={device.parameters[action]}"
@@ -179,9 +184,9 @@ def _nodes_of(incident: Incident, device: ConfiguredResource) -> set[str]:
 
 @check("device-for-each-node", needs_configuration, _needs_fencing)
 def _device_for_each_node(incident: Incident) -> Verdicts:
-    if fences_by_watchdog(incident) and not using(incident, WATCHDOG):
+    if fences_by_watchdog(incident) and not resources_with_agent(incident, WATCHDOG):
         yield PASSED
-    elif not is_whole(incident) or not full_nodes(incident):
+    elif not is_configuration_complete(incident) or not full_nodes(incident):
         yield NO_CIB
     elif not devices(incident):
         name, _ = fencing_option(incident, "enabled")
@@ -216,7 +221,7 @@ def _device_state(incident: Incident) -> Verdicts:
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
             yield Violation("failed", sources, try_fence_device(incident, device.id), resource=device.id)
         else:
-            yield PASSED if any(state.role for state in states_of(incident, device.id)) else Lacks("crm_mon.txt")
+            yield PASSED if any(state.role for state in states_of(incident, device.id)) else MissingInput("crm_mon.txt")
 
 
 @check("device-placement", needs_configuration, _needs_fencing)
@@ -228,12 +233,12 @@ def _device_placement(incident: Incident) -> Verdicts:
         yield NO_CIB
         return
     for node in full_nodes(incident) if len(full_nodes(incident)) > 1 else ():
-        able = [instances[device.id][0] for device in devices_for(incident, node)]
-        if any(other != node for device in able for other in allowed_nodes(incident, device)):
+        capable = [instances[device.id][0] for device in devices_for(incident, node)]
+        if any(other != node for device in capable for other in allowed_nodes(incident, device)):
             yield PASSED
-        elif able:
-            lines = [location.line for device in able for location in device.locations] or [able[0].element.line]
-            name = base_name(able[0].id)
+        elif capable:
+            lines = [location.line for device in capable for location in device.locations] or [capable[0].element.line]
+            name = base_name(capable[0].id)
             steps = [constraints_of(incident, name)]
             yield Violation("only-target", map(cib.source, lines), steps, resource=name, node=node)
 
@@ -248,12 +253,12 @@ def _device_targets(incident: Incident) -> Verdicts:
 @check("fence-delay", needs_configuration, _needs_fencing)
 def _fence_delay(incident: Incident) -> Verdicts:
     switches = [device for device in devices(incident) if agent_type(device.agent) not in _NEED_NO_DELAY]
-    is_decided = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
-    if not switches or is_decided or node_count(incident) not in (0, TWO):
+    has_tie_breaker = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
+    if not switches or has_tie_breaker or node_count(incident) not in (0, TWO_NODES):
         return
-    if _has_priorities(incident) or any(_has_own_delays(device) for device in switches):
+    if _has_priorities(incident) or any(_has_varying_delay(device) for device in switches):
         yield PASSED
-    elif len(full_nodes(incident)) != TWO or not is_whole(incident):
+    elif len(full_nodes(incident)) != TWO_NODES or not is_configuration_complete(incident):
         yield NO_CIB
     elif len({_fixed_delay_ms(incident, node) for node in full_nodes(incident)}) > 1:
         yield PASSED
@@ -269,29 +274,37 @@ def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
     return milliseconds(_timeout_setting(incident, device)[1]) or _DEFAULT_FENCING_MS
 
 
-def _own_timeout(incident: Incident) -> str:
+def _timeout_parameter(incident: Incident) -> str:
     return "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
 
 
 def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
-    own = _own_timeout(incident)
-    return (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+    parameter = _timeout_parameter(incident)
+    return (
+        (parameter, device.parameters[parameter])
+        if parameter in device.parameters
+        else fencing_option(incident, "timeout")
+    )
 
 
 @check("fence-timeout", needs_configuration, _needs_fencing)
 def _fence_timeout(incident: Incident) -> Verdicts:
-    own = _own_timeout(incident)
+    parameter = _timeout_parameter(incident)
     for device in devices(incident):
         name, value = _timeout_setting(incident, device)
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
-        least_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
-        if fencing_timeout_ms(incident, device) >= least_ms:
+        minimum_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
+        if fencing_timeout_ms(incident, device) >= minimum_ms:
             yield PASSED
             continue
-        enough = f"{(least_ms + _DEFAULT_FENCING_MS) // 1000}s"
-        steps = set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough)
+        advised = f"{(minimum_ms + _DEFAULT_FENCING_MS) // 1000}s"
+        steps = (
+            set_parameter(incident, device.id, parameter, advised)
+            if name == parameter
+            else set_property(incident, name, advised)
+        )
         sources = [
-            device.parameter_sources.get(own) or property_source(incident, name),
+            device.parameter_sources.get(parameter) or property_source(incident, name),
             *map(device.parameter_sources.get, waits),
         ]
         yield Violation("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
@@ -304,7 +317,7 @@ def _has_priorities(incident: Incident) -> bool:
     return is_set and any(score_of(meta.get("priority")) for meta in priorities)
 
 
-def _has_own_delays(device: ConfiguredResource) -> bool:
+def _has_varying_delay(device: ConfiguredResource) -> bool:
     """Say whether a device has a random delay, or one for each node."""
     base = device.parameters.get("pcmk_delay_base", "")
     return ":" in base or milliseconds(device.parameters.get("pcmk_delay_max")) > milliseconds(base)
@@ -321,7 +334,7 @@ def _startup_fencing(incident: Incident) -> Verdicts:
         steps = set_property(incident, "startup-fencing", "true")
         yield Violation("off", [property_source(incident, "startup-fencing")], steps)
     else:
-        yield PASSED if is_whole(incident) else NO_CIB
+        yield PASSED if is_configuration_complete(incident) else NO_CIB
 
 
 @check("fencing-action", needs_configuration, _needs_fencing)

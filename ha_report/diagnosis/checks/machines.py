@@ -9,12 +9,12 @@ from ha_report.diagnosis.checks.cluster import (
     clone_of,
     full_nodes,
     needs_configuration,
-    on_each,
     primitives,
+    resources_with_agent,
     rows_of_node,
-    using,
+    values_by_node,
 )
-from ha_report.diagnosis.checks.verdicts import PASSED, Lacks, Verdict, Verdicts, Violation, check
+from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdict, Verdicts, Violation, check
 from ha_report.incident.cluster_config.lookups import agent_type, machine_facts, node_list
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
@@ -28,7 +28,16 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.checks import check_texts
 
 _FULL_PERCENT = 90
-_OF_THE_STACK = ("pacemaker", "corosync", "heartbeat", "resource-agents", "fence-agents", "cluster-glue", "sbd", "drbd")
+_STACK_PACKAGES = (
+    "pacemaker",
+    "corosync",
+    "heartbeat",
+    "resource-agents",
+    "fence-agents",
+    "cluster-glue",
+    "sbd",
+    "drbd",
+)
 _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "/tmp")  # noqa: S108 - only names
 
 
@@ -36,7 +45,7 @@ _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "
 def _hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
-    yield PASSED if nodes and len(files) == len(nodes) else Lacks("hosts")
+    yield PASSED if nodes and len(files) == len(nodes) else MissingInput("hosts")
     links = [address for member in node_list(incident) for address in member.addresses]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
@@ -46,21 +55,24 @@ def _hosts_file(incident: Incident) -> Verdicts:
             sources = [files[node][0].source for node in lacking]
             steps = [cluster_daemons.HOSTS_FILE.on(node) for node in lacking]
             yield Violation("missing", sources, steps, at_most=level, node=name, nodes=listed(lacking))
-        yield from _other_addresses(name, entries)
+        yield from _conflicting_addresses(name, entries)
 
 
 def _entries(rows: tuple[HostEntry, ...], name: str) -> list[HostEntry]:
     return [row for row in rows if name.lower() in map(str.lower, row.names)]
 
 
-def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts:
-    """Yield a fault if two nodes have no address of a name in common.  Debian gives a node's own name 127.0.1.1."""
+def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts:
+    """Yield a fault if the nodes resolve a name differently.
+
+    Loopback addresses, such as Debian's 127.0.1.1, are ignored.
+    """
     public = {
         node: [row for row in rows if not row.address.startswith(("127.", "::1"))] for node, rows in entries.items()
     }
     known = {node: rows for node, rows in public.items() if rows}
     if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
-        values = on_each({node: rows[0].address for node, rows in known.items()})
+        values = values_by_node({node: rows[0].address for node, rows in known.items()})
         sources = [rows[0].source for rows in known.values()]
         yield Violation("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
@@ -72,8 +84,11 @@ def _free_space(incident: Incident) -> Verdicts:
         for row in facts.file_systems:
             disks[node][row.mount, row.of_inodes] = row
     is_cut = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
-    yield PASSED if disks and not is_cut and disks.keys() >= set(full_nodes(incident)) else Lacks("disks.txt")
-    managed = {resource.parameters.get("directory", "").rstrip("/") for resource in using(incident, "Filesystem")}
+    yield PASSED if disks and not is_cut and disks.keys() >= set(full_nodes(incident)) else MissingInput("disks.txt")
+    managed = {
+        resource.parameters.get("directory", "").rstrip("/")
+        for resource in resources_with_agent(incident, "Filesystem")
+    }
     for node, rows in disks.items():
         used = managed | {_mount_of(folder, {mount for mount, _ in rows}) for folder in _CLUSTER_FOLDERS}
         for row in rows.values():
@@ -90,25 +105,31 @@ def _mount_of(folder: str, mounts: set[str]) -> str | None:
 
 @check("started-at-boot", needs_configuration)
 def _started_at_boot(incident: Incident) -> Verdicts:
-    usual = check_texts("machines")["started-at-boot"].values
+    usual_units = check_texts("machines")["started-at-boot"].values
     for resource in primitives(incident):
-        names = usual.get(agent_type(resource.agent) or "", []) if (resource.agent or "").startswith("ocf:") else []
+        names = (
+            usual_units.get(agent_type(resource.agent) or "", []) if (resource.agent or "").startswith("ocf:") else []
+        )
         if names or (resource.agent or "").startswith(("systemd:", "service:", "lsb:")):
             yield from _units_of(incident, resource, names)
 
 
-def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]) -> Verdicts:
+def _units_of(incident: Incident, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
     nodes = full_nodes(incident)
-    yield PASSED if nodes and all(system_of(incident, node).unit_files for node in nodes) else Lacks("unit_files.txt")
+    yield (
+        PASSED
+        if nodes and all(system_of(incident, node).unit_files for node in nodes)
+        else MissingInput("unit_files.txt")
+    )
     enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
     for node in nodes:
-        units = [rows_of_node(incident, node, "unit_files").get(f"{name}.service") for name in usual]
+        units = [rows_of_node(incident, node, "unit_files").get(f"{name}.service") for name in usual_units]
         for unit in filter(None, [*units, unit_of(incident, node, resource.agent)]):
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
     for name, rows in enabled.items():
         yield Violation(
-            "usual" if usual else "enabled",
+            "usual" if usual_units else "enabled",
             [row.source for row in rows.values()],
             [system.NOT_AT_BOOT.given(unit=name).on(node) for node in rows],
             at_most=CheckLevel.ADVICE if clone_of(incident, resource.id) else CheckLevel.AT_RISK,
@@ -121,9 +142,9 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]
 @check("mounted-at-boot", needs_configuration)
 def _mounted_at_boot(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
-    for resource in using(incident, "Filesystem"):
+    for resource in resources_with_agent(incident, "Filesystem"):
         if clone_of(incident, resource.id) is None:
-            yield from (_in_fstab(incident, node, resource) for node in nodes) if nodes else [Lacks("fstab")]
+            yield from (_in_fstab(incident, node, resource) for node in nodes) if nodes else [MissingInput("fstab")]
 
 
 def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
@@ -134,24 +155,24 @@ def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Ve
         if is_same and "noauto" not in row.options:
             steps = [system.MOUNTS_AT_BOOT.given(directory=row.directory).on(node)]
             return Violation("listed", [row.source], steps, resource=resource.id, node=node, directory=row.directory)
-    return PASSED if fstab else Lacks("fstab")
+    return PASSED if fstab else MissingInput("fstab")
 
 
 @check("same-versions")
 def _same_versions(incident: Incident) -> Verdicts:
     compared = list(_versions(incident))
-    yield PASSED if compared else Lacks("versions.txt")
+    yield PASSED if compared else MissingInput("versions.txt")
     different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
     for package, rows in different.items():
         is_patch = len({feature_release(row.version) for row in rows.values()}) == 1
-        if is_patch and not package.startswith(_OF_THE_STACK):
+        if is_patch and not package.startswith(_STACK_PACKAGES):
             continue
-        values = on_each({node: row.version for node, row in rows.items()})
+        values = values_by_node({node: row.version for node, row in rows.items()})
         yield Violation("differ", [row.source for row in rows.values()], package=package, values=values)
 
 
 def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
-    """Yield the versions of each package on several nodes.  Only files of the same name write them in the same way."""
+    """Yield each package's versions by node. Only files of the same name are compared, since version formats differ."""
     found: dict[tuple[str, str], dict[str, Version]] = defaultdict(dict)
     for file in incident.facts:
         if file.node and isinstance(file.facts, VersionFacts):

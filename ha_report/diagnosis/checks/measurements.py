@@ -1,4 +1,4 @@
-"""Checks of what the logs measured: durations of operations against their timeouts, and pauses against the token.
+"""Checks measured times: the durations of operations against their timeouts, and pauses against the token timeout.
 
 The tables are DataFrames.  pandas is slow to load, so it is imported when one is made.
 """
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
-from ha_report.diagnosis.checks.verdicts import PASSED, Lacks, Unmet, Verdicts, Violation, Words, check
+from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
@@ -26,7 +26,7 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     import pandas as pd
 
-NEAR = 0.75  # of its limit; corosync warns at this share of the token timeout, too
+NEAR_LIMIT_SHARE = 0.75  # corosync also warns at this share of the token timeout
 _DURATION = when_used(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
 _PART = when_used(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
@@ -50,7 +50,7 @@ class _Run(NamedTuple):
 
 
 def has_pandas() -> bool:
-    """Say whether the tables can be made: the single file comes without pandas."""
+    """Say whether pandas is installed; the single-file build does not include it."""
     return find_spec("pandas") is not None
 
 
@@ -62,7 +62,7 @@ def durations_of(incident: Incident) -> pd.DataFrame:
     """
     configured = {resource.id: resource for resource in (*primitives(incident), *devices(incident))}
     runs: dict[tuple[object, ...], _Run] = {}
-    for run in (*_logged(incident), *_recorded(incident)):
+    for run in (*_logged_runs(incident), *_runs_in_cib(incident)):
         if run.resource in configured and run.operation in _OPERATIONS:
             runs.setdefault((run.node, run.resource, run.operation, run.call, run.duration_ms // 1000), run)
     rows = (
@@ -72,7 +72,7 @@ def durations_of(incident: Incident) -> pd.DataFrame:
     return _table(rows, "resource", "operation")
 
 
-def _logged(incident: Incident) -> Iterator[_Run]:
+def _logged_runs(incident: Incident) -> Iterator[_Run]:
     """Yield the runs in the logs.  Pacemaker 1.0 logs no duration, but the beginning and the end."""
     begun: dict[tuple[object, ...], int | None] = {}
     for event in events_of(incident, "operation-started", "operation-ended"):
@@ -95,7 +95,7 @@ def _duration_ms(event: Event, begin_us: int | None) -> float | None:
     return (event.time_us - begin_us) / 1000 if is_timed and event.time_us and begin_us else None
 
 
-def _recorded(incident: Incident) -> Iterator[_Run]:
+def _runs_in_cib(incident: Incident) -> Iterator[_Run]:
     """Yield the last runs in the history of the CIB."""
     cib = scheduled(incident)
     for (node, name), history in cib.cluster.histories.items() if cib else ():
@@ -111,7 +111,7 @@ def _recorded(incident: Incident) -> Iterator[_Run]:
 
 @per_incident
 def pauses_of(incident: Incident) -> pd.DataFrame:
-    """Return a row for each time that a node stood still or waited for the others, if the limit is known.
+    """Return a row for each pause in which a node stalled or waited for the others, if the limit is known.
 
     The columns: time, node, seconds, limit_s (the token timeout, or Heartbeat's deadtime), file, line, share (of the limit).
     """
@@ -167,28 +167,28 @@ def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
 
 
 def _near_their_limit(table: pd.DataFrame, *names: str) -> Iterator[tuple[pd.Series, list[Source], int]]:
-    """Yield for each group with rows near the limit: the worst row, the lines of the worst ones, and their number."""
-    near = table[table["share"] >= NEAR].sort_values("share", ascending=False, kind="stable")
+    """For each group with rows near the limit, yield the worst row, the sources of the worst three, and the row count."""
+    near = table[table["share"] >= NEAR_LIMIT_SHARE].sort_values("share", ascending=False, kind="stable")
     for _, rows in near.groupby(list(names), sort=False, dropna=False):
         sources = [Source(file, int(line)) for file, line in zip(rows["file"][:3], rows["line"][:3], strict=True)]
         yield rows.iloc[0], sources, len(rows)
 
 
-def _needs_pandas(_incident: Incident) -> Unmet:
-    return None if has_pandas() else [Lacks("pandas")]
+def _needs_pandas(_incident: Incident) -> UnmetCondition:
+    return None if has_pandas() else [MissingInput("pandas")]
 
 
 @check("durations", _needs_pandas)
 def _durations(incident: Incident) -> Verdicts:
     table = durations_of(incident)
-    yield PASSED if len(table) else Lacks("pacemaker.log" if primitives(incident) else "cib.xml")
+    yield PASSED if len(table) else MissingInput("pacemaker.log" if primitives(incident) else "cib.xml")
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
         name, operation = worst["resource"], worst["operation"]
-        enough_s = round(2 * max(worst["seconds"], worst["limit_s"]))
+        advised_s = round(2 * max(worst["seconds"], worst["limit_s"]))
         yield Violation(
             "near" if worst["share"] < 1 else "over",
             sources,
-            set_timeout(incident, name, operation, None if operation == "monitor" else 0, enough_s),
+            set_timeout(incident, name, operation, None if operation == "monitor" else 0, advised_s),
             resource=name,
             operation=operation,
             seconds=seconds(worst["seconds"] * 1000),
@@ -204,7 +204,11 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
         (event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows
     )
     yield (
-        Lacks("corosync.conf") if len(table) < len(_pauses(incident)) else PASSED if has_log else Lacks("corosync.log")
+        MissingInput("corosync.conf")
+        if len(table) < len(_pauses(incident))
+        else PASSED
+        if has_log
+        else MissingInput("corosync.log")
     )
     for worst, sources, count in _near_their_limit(table, "node"):
         node = worst["node"] if isinstance(worst["node"], str) else None

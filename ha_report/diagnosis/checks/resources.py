@@ -19,17 +19,17 @@ from ha_report.diagnosis.checks.cluster import (
     configuration_of,
     full_nodes,
     instances_of,
-    is_cut_off,
-    is_whole,
+    is_configuration_complete,
+    is_configuration_truncated,
     meta_of,
     needs_configuration,
     primitives,
+    resources_with_agent,
     rows_of_node,
     seconds,
     timeout_ms,
-    using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdicts, Violation, Words, check
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
 from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, constraint_edges, is_tied
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
@@ -55,10 +55,11 @@ _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents ad
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
 _TIMED = ("start", "stop", "monitor", "promote", "demote")
-_NEVER_REACHED = 1000  # a migration-threshold from here on only says that the resource is not to move
+_NEVER_REACHED = 1000  # a migration-threshold this high means that the resource should never move
 _STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
 _ADDRESSES = ("IPaddr2", "IPaddr", "IPv6addr")
-_READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")  # of all agents: ocf-shellfuncs
+# ocf-shellfuncs reads these for every agent.
+_READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")
 _MOST_NAMED = 4
 
 
@@ -67,22 +68,27 @@ def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
     return [row for row in monitors if boolean(row.more.get("enabled")) is not False]
 
 
-def _complete(incident: Incident) -> list[ConfiguredResource]:
-    """Return the primitives of which the file has all operations."""
-    return primitives(incident)[:-1] if is_cut_off(incident) else primitives(incident)
+def _complete_primitives(incident: Incident) -> list[ConfiguredResource]:
+    """Return the primitives, without the last one if the file is truncated."""
+    return primitives(incident)[:-1] if is_configuration_truncated(incident) else primitives(incident)
 
 
 @check("monitors", needs_configuration)
 def _monitors(incident: Incident) -> Verdicts:
-    watched = [resource for resource in _complete(incident) if agent_type(resource.agent) not in _NEVER_MONITORED]
+    watched = [
+        resource for resource in _complete_primitives(incident) if agent_type(resource.agent) not in _NEVER_MONITORED
+    ]
     yield from [PASSED] if watched else []
-    bare = [resource for resource in watched if not _monitors_of(resource)]
-    for ping in (resource for resource in bare if agent_type(resource.agent) == "ping"):
+    unmonitored = [resource for resource in watched if not _monitors_of(resource)]
+    for ping in (resource for resource in unmonitored if agent_type(resource.agent) == "ping"):
         yield Violation("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
-    if bare := [resource for resource in bare if agent_type(resource.agent) != "ping"]:
-        names, sources = listed(resource.id for resource in bare), [resource.source for resource in bare[:3]]
-        steps = [step for resource in bare for step in add_monitor(incident, resource.id)]
-        yield Violation("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
+    if unmonitored := [resource for resource in unmonitored if agent_type(resource.agent) != "ping"]:
+        names, sources = (
+            listed(resource.id for resource in unmonitored),
+            [resource.source for resource in unmonitored[:3]],
+        )
+        steps = [step for resource in unmonitored for step in add_monitor(incident, resource.id)]
+        yield Violation("none", sources, steps, resource=unmonitored[0].id, resources=names, count=len(unmonitored))
 
 
 @check("monitor-intervals", needs_configuration)
@@ -90,16 +96,19 @@ def _monitor_intervals(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
         first = {row.interval_ms: row for row in reversed(monitors)}
-        if twice := next((row for row in monitors if first[row.interval_ms] is not row), None):
-            sources, steps = [first[twice.interval_ms].source, twice.source], move_monitor(incident, resource.id, twice)
-            yield Violation("same", sources, steps, resource=resource.id, seconds=seconds(twice.interval_ms or 0))
+        if duplicate := next((row for row in monitors if first[row.interval_ms] is not row), None):
+            sources, steps = (
+                [first[duplicate.interval_ms].source, duplicate.source],
+                move_monitor(incident, resource.id, duplicate),
+            )
+            yield Violation("same", sources, steps, resource=resource.id, seconds=seconds(duplicate.interval_ms or 0))
         elif monitors:
             yield PASSED
 
 
 @check("monitors-of-roles", needs_configuration)
 def _monitors_of_roles(incident: Incident) -> Verdicts:
-    for resource in _complete(incident):
+    for resource in _complete_primitives(incident):
         promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
         if promoted and is_promotable(incident, resource.id):
             kind = "promoted" if True not in promoted else "unpromoted" if False not in promoted else None
@@ -108,15 +117,15 @@ def _monitors_of_roles(incident: Incident) -> Verdicts:
 
 
 @per_incident
-def _described(incident: Incident, agent: str) -> list[Agent]:
-    """Return an agent on each node that has its meta-data."""
+def _agent_metadata(incident: Incident, agent: str) -> list[Agent]:
+    """Return an agent's meta-data from each node where it was collected."""
     rows = (rows_of_node(incident, node, "agents").get(agent) for node in full_nodes(incident))
     return [row for row in rows if row and row.parameters is not None]
 
 
 def _advised_ms(incident: Incident, resource: ConfiguredResource, operation: str) -> int | None:
     """Return the shortest timeout that the agent's meta-data advises for an operation."""
-    actions = (action for agent in _described(incident, resource.agent or "") for action in agent.actions)
+    actions = (action for agent in _agent_metadata(incident, resource.agent or "") for action in agent.actions)
     return min((row.timeout_ms for row in actions if row.name == operation and row.timeout_ms), default=None)
 
 
@@ -125,7 +134,7 @@ def _short_timeouts(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     short = [(resource, operation) for resource, operation in operations if _is_short(incident, resource, operation)]
     if short:
-        told = listed(
+        descriptions = listed(
             Phrase(
                 "{resource} {operation} ({seconds} s)",
                 operation=operation.name,
@@ -134,7 +143,9 @@ def _short_timeouts(incident: Incident) -> Verdicts:
             )
             for resource, operation in short[:_MOST_NAMED]
         )
-        yield Violation("short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=told)
+        yield Violation(
+            "short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=descriptions
+        )
     elif operations:
         yield PASSED
 
@@ -147,35 +158,35 @@ def _is_short(incident: Incident, resource: ConfiguredResource, operation: Confi
 
 
 def _usual_ms(agent: str, operation: str) -> int:
-    """Return what an agent advises if no file has its meta-data; 0 for other makers, of which some advise little."""
+    """Return the advised timeout to assume without meta-data; 0 for third-party agents, which may advise short ones."""
     if agent.split(":")[1:-1] not in ([], ["heartbeat"], ["pacemaker"]):
         return 0
-    less = check_texts("resources")["short-timeouts"].values
-    advised: dict[str, int] = less.get(agent) or less.get(agent_type(agent) or "", {})
+    exceptions = check_texts("resources")["short-timeouts"].values
+    advised: dict[str, int] = exceptions.get(agent) or exceptions.get(agent_type(agent) or "", {})
     return advised.get(operation, _SHORT_MS // 1000) * 1000
 
 
-def _of_ocf(incident: Incident) -> list[ConfiguredResource]:
-    """Return the primitives whose agents have meta-data of their own."""
-    found = (resource for resource in _complete(incident) if resource.agent != REMOTE)
+def _ocf_primitives(incident: Incident) -> list[ConfiguredResource]:
+    """Return the primitives that have an OCF agent, and therefore meta-data."""
+    found = (resource for resource in _complete_primitives(incident) if resource.agent != REMOTE)
     return [resource for resource in found if (resource.agent or "").startswith("ocf:")]
 
 
 @check("advised-timeouts", needs_configuration)
 def _advised_timeouts(incident: Incident) -> Verdicts:
-    for resource in _of_ocf(incident):
-        described = _described(incident, resource.agent or "")
-        yield PASSED if described else Lacks("agents.txt")
+    for resource in _ocf_primitives(incident):
+        metadata = _agent_metadata(incident, resource.agent or "")
+        yield PASSED if metadata else MissingInput("agents.txt")
         used = ["start", "stop", *(["monitor"] if _monitors_of(resource) else [])]
         used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
-        for name in used if described else ():
+        for name in used if metadata else ():
             advised, timeout = _advised_ms(incident, resource, name) or 0, timeout_ms(incident, resource, name)
             is_short = any(row.name == name and _is_short(incident, resource, row) for row in resource.operations)
-            if timeout < advised and not is_short:  # which has its own check
+            if timeout < advised and not is_short:  # short timeouts have their own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
                 yield Violation(
                     "stop" if name == "stop" else "other",
-                    [*configured, described[0].source],
+                    [*configured, metadata[0].source],
                     set_timeout(incident, resource.id, name, None if name == "monitor" else 0, advised // 1000),
                     resource=resource.id,
                     operation=name,
@@ -188,29 +199,29 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
 def _parameters(incident: Incident) -> Verdicts:
     from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
 
-    for resource in _of_ocf(incident):
-        described = _described(incident, resource.agent or "")
-        yield PASSED if described else Lacks("agents.txt")
-        known = {row.name: row for agent in described for row in agent.parameters or ()}
+    for resource in _ocf_primitives(incident):
+        metadata = _agent_metadata(incident, resource.agent or "")
+        yield PASSED if metadata else MissingInput("agents.txt")
+        known = {row.name: row for agent in metadata for row in agent.parameters or ()}
         given, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
         for name in (name for name in given if known and name not in known and name not in _READ_BY_LIBRARY):
             similar = next(iter(get_close_matches(name, known.keys() - given.keys(), 1)), None)
-            sources = [resource.parameter_sources.get(name), described[0].source]
+            sources = [resource.parameter_sources.get(name), metadata[0].source]
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
             yield Violation("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
         merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
         unset = known.keys() - {*given, *merged.parameters, *merged.by_rule}
         for name in (name for name, row in known.items() if row.required and not row.default and name in unset):
             words = {"parameter": name, "agent": resource.agent}
-            yield Violation("required", [resource.source, described[0].source], steps, resource=resource.id, **words)
+            yield Violation("required", [resource.source, metadata[0].source], steps, resource=resource.id, **words)
 
 
-def _is_only(incident: Incident, name: str, agents: tuple[str, ...]) -> bool:
+def _uses_only_agents(incident: Incident, name: str, agents: tuple[str, ...]) -> bool:
     return all(agent_type(agent_of(incident, inner)) in agents for inner in primitives_in(incident, name))
 
 
 def _is_everywhere(incident: Incident, name: str) -> bool:
-    """Say whether a resource is a clone with the same role on all nodes, or serves only the cluster."""
+    """Say whether a resource's location is irrelevant: it is a plain clone, a fence device or a remote connection."""
     resource = resource_of(incident, name)
     if resource is None or resource.agent == REMOTE or (resource.agent or "").startswith("stonith:"):
         return True
@@ -218,7 +229,7 @@ def _is_everywhere(incident: Incident, name: str) -> bool:
 
 
 def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, Constraint]]:
-    """Yield what is needed and what needs it, for each constraint that must hold between two resources."""
+    """Yield (required resource, dependent resource, constraint) for each mandatory constraint between two resources."""
     for tie in constraint_edges(incident):
         if tie.kind == kind and tie.is_mandatory and tie.constraint and not tie.constraint.resources[2:]:
             yield tie.needed, tie.dependent, tie.constraint
@@ -226,11 +237,11 @@ def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, 
 
 @check("order-and-colocation", needs_configuration)
 def _order_and_colocation(incident: Incident) -> Verdicts:
-    if not is_whole(incident):
+    if not is_configuration_complete(incident):
         yield NO_CIB
         return
     for first, then, order in _mandatory_pairs(incident, "order"):
-        is_local = _is_only(incident, first, (*_STORAGE, *_ADDRESSES))
+        is_local = _uses_only_agents(incident, first, (*_STORAGE, *_ADDRESSES))
         is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
         if is_service or _is_everywhere(incident, first) or _is_everywhere(incident, then):
             continue
@@ -240,7 +251,7 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
         is_placed = any(is_tied(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
         yield PASSED if is_placed or _share_their_only_node(incident, first, then) else fault
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
-        if _is_only(incident, storage, _STORAGE) and not _is_only(incident, user, _ADDRESSES):
+        if _uses_only_agents(incident, storage, _STORAGE) and not _uses_only_agents(incident, user, _ADDRESSES):
             fault = Violation(
                 "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
             )
@@ -249,7 +260,7 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
 
 
 def _share_their_only_node(incident: Incident, *names: str) -> bool:
-    """Say whether location constraints leave resources one node, the same for all."""
+    """Say whether location constraints restrict the resources to the same single node."""
     instances = [instances_of(incident).get(inner) for name in names for inner in primitives_in(incident, name)]
     nodes = {node for found in instances if found for node in allowed_nodes(incident, found[0])}
     return all(instances) and len(nodes) == 1
@@ -264,11 +275,13 @@ def _stickiness(incident: Incident) -> Verdicts:
             continue
         if is_promotable(incident, name):
             continue  # the agent's scores decide
-        stickiness, lead = _stickiness_of(incident, name), score - _next_best(incident, name, constraint.node)
-        if stickiness >= lead:
+        stickiness, margin = _stickiness_of(incident, name), score - _next_best(incident, name, constraint.node)
+        if stickiness >= margin:
             yield PASSED
         else:
-            steps = set_meta(incident, name, "resource-stickiness", "INFINITY" if score >= INFINITY else str(lead + 1))
+            steps = set_meta(
+                incident, name, "resource-stickiness", "INFINITY" if score >= INFINITY else str(margin + 1)
+            )
             words: Words = {"target": constraint.node, "score": constraint.score, "stickiness": stickiness}
             yield Violation("returns", [constraint.source], steps, resource=name, **words)
     yield from _hana_stickiness(incident)
@@ -297,7 +310,7 @@ def _preferences(incident: Incident) -> dict[str, list[tuple[str, int]]]:
 
 def _hana_stickiness(incident: Incident) -> Verdicts:
     guide = check_texts("resources")["stickiness"].values["guide"]
-    for resource in using(incident, *guide["agents"]) if is_whole(incident) else ():
+    for resource in resources_with_agent(incident, *guide["agents"]) if is_configuration_complete(incident) else ():
         value, source = meta_of(incident, resource, "resource-stickiness")
         words = {name: guide[name] for name in ("vendor", "platform", "date", "advised")}
         steps = set_meta(incident, resource.id, "resource-stickiness", str(guide["advised"]))
@@ -310,18 +323,20 @@ def _hana_stickiness(incident: Incident) -> Verdicts:
 @check("failures-expire", needs_configuration)
 def _failures_expire(incident: Incident) -> Verdicts:
     limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
-    lasting = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
-    if not lasting:
+    never_expiring = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
+    if not never_expiring:
         yield from [PASSED] if limited else []
         return
-    levels = (level for resource in lasting for level in (resource, *parents_of(incident, resource.id)))
-    own = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
-    value, source = meta_of(incident, (own or lasting)[0], "migration-threshold")
-    first = own[0].id if own else None
-    names = listed(resource.id for resource in own)
-    owners: list[str | None] = [row.id for row in own]
+    levels = (level for resource in never_expiring for level in (resource, *parents_of(incident, resource.id)))
+    with_threshold = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
+    value, source = meta_of(incident, (with_threshold or never_expiring)[0], "migration-threshold")
+    first = with_threshold[0].id if with_threshold else None
+    names = listed(resource.id for resource in with_threshold)
+    owners: list[str | None] = [row.id for row in with_threshold]
     steps = [step for name in owners or [None] for step in forget_failures(incident, name)]
-    yield Violation("own" if own else "default", [source], steps, resource=first, value=value, resources=names)
+    yield Violation(
+        "own" if with_threshold else "default", [source], steps, resource=first, value=value, resources=names
+    )
 
 
 def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bool:

@@ -1,11 +1,11 @@
-"""Runs the checks, and puts their verdicts into words."""
+"""Runs the checks and turns their verdicts into readable results."""
 
 import importlib
 from collections.abc import Iterator
 from functools import cache
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.checks.verdicts import Check, Lacks, Violation
+from ha_report.diagnosis.checks.verdicts import Check, MissingInput, Violation
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
@@ -14,7 +14,7 @@ from ha_report.translation import Phrase
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
 SUBJECTS = ("failover", "spares", "machines", "fencing", "sbd", "corosync", "resources", "storage", "measurements")
-_MOST_LINES = 8  # of proof
+_MOST_LINES = 8  # lines of evidence for each result
 
 
 @cache
@@ -26,7 +26,7 @@ def checks_in(subject: str) -> dict[str, Check]:
 
 @per_incident
 def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
-    """Return the results of all checks: the faults, worst first, then those not made, passed and not applicable."""
+    """Return the results of all checks: faults (worst first), then skipped, passed and inapplicable checks."""
     results = (result for subject in SUBJECTS for result in _results_in(incident, subject))
     outcomes, levels = list(CheckOutcome), [*CheckLevel, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
@@ -40,10 +40,10 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
     """Yield the results of one check."""
     verdicts = list(checks_in(subject)[check](incident))
     faults = [verdict for verdict in verdicts if isinstance(verdict, Violation)]
-    lacks = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, Lacks)))
-    yield from (in_words(incident, subject, check, fault) for fault in faults)
-    if lacks:
-        yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=lacks)
+    missing_files = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, MissingInput)))
+    yield from (fault_result(incident, subject, check, fault) for fault in faults)
+    if missing_files:
+        yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=missing_files)
     elif not faults:
         yield _result(subject, check, CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE)
 
@@ -53,8 +53,8 @@ def faults_of(incident: Incident, subject: str, check: str) -> list[Violation]:
     return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Violation)]
 
 
-def in_words(incident: Incident, subject: str, check: str, fault: Violation) -> CheckResult:
-    """Return the result that a fault makes with the texts of its check."""
+def fault_result(incident: Incident, subject: str, check: str, fault: Violation) -> CheckResult:
+    """Build the result for a fault from the texts of its check."""
     text, words = check_texts(subject)[check].faults[fault.kind], fault.words
     count = words.get("count")
     if text.plural and isinstance(count, int):

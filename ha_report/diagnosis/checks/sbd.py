@@ -5,25 +5,25 @@ from collections import defaultdict
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
 from ha_report.diagnosis.checks.cluster import (
-    TWO,
+    TWO_NODES,
     corosync_number,
     corosync_settings,
     corosync_source,
     devices,
     full_nodes,
     has_quorum_device,
-    is_whole,
+    is_configuration_complete,
     node_count,
-    on_each,
+    resources_with_agent,
     rows_of_node,
     seconds,
-    using,
+    values_by_node,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
-    Lacks,
-    Unmet,
+    MissingInput,
+    UnmetCondition,
     Verdict,
     Verdicts,
     Violation,
@@ -45,7 +45,7 @@ from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_i
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
 
-_NO_SETTINGS, _NO_HEADER = Lacks("sbd.env"), Lacks("sbd.txt")
+_NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
 _DISK = when_used(r"[^\s,;]+")
 _UNSTABLE = when_used(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
 _DEFAULT_WATCHDOG_S = 5
@@ -55,7 +55,7 @@ _SYNC_MARGIN_S = 5
 
 
 def _sbd_devices(incident: Incident) -> list[ConfiguredResource]:
-    return using(incident, "external/sbd", "fence_sbd")
+    return resources_with_agent(incident, "external/sbd", "fence_sbd")
 
 
 @per_incident
@@ -65,24 +65,24 @@ def _settings(incident: Incident) -> dict[str | None, dict[str, SbdSetting]]:
     return {node: {row.name: row for row in rows} for node, rows in files if rows}
 
 
-def _each(incident: Incident, name: str) -> dict[str | None, SbdSetting]:
-    """Return a variable of each node that sets it."""
+def _setting_by_node(incident: Incident, name: str) -> dict[str | None, SbdSetting]:
+    """Return an sbd variable by node, for the nodes that set it."""
     return {node: rows[name] for node, rows in _settings(incident).items() if name in rows and rows[name].value}
 
 
-def _needs_sbd(incident: Incident) -> Unmet:
-    """The cluster must use sbd: its package alone brings a file of settings."""
+def _needs_sbd(incident: Incident) -> UnmetCondition:
+    """Require that the cluster uses sbd. A settings file is not enough, since the package installs one."""
     if is_true(properties_of(incident).get("have-watchdog")) or _sbd_devices(incident):
         return None
-    return [] if is_whole(incident) else [NO_CIB]
+    return [] if is_configuration_complete(incident) else [NO_CIB]
 
 
-def _needs_disks(incident: Incident) -> Unmet:
+def _needs_disks(incident: Incident) -> UnmetCondition:
     return None if _has_disks(incident) else []
 
 
 def _has_disks(incident: Incident) -> bool:
-    return bool(_sbd_devices(incident) or _each(incident, "SBD_DEVICE"))
+    return bool(_sbd_devices(incident) or _setting_by_node(incident, "SBD_DEVICE"))
 
 
 def _has_settings(incident: Incident) -> Verdict:
@@ -98,7 +98,7 @@ def _headers(incident: Incident) -> list[SbdHeader]:
 def _watchdog(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
     listed_on = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
-    for node, setting in _each(incident, "SBD_WATCHDOG_DEV").items():
+    for node, setting in _setting_by_node(incident, "SBD_WATCHDOG_DEV").items():
         path = rows_of_node(incident, node, "paths").get(setting.value) if node else None
         others = listed_on.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
         steps = [cluster_daemons.WATCHDOG_FILES.on(node)]
@@ -129,19 +129,27 @@ def _fencing_timeout(incident: Incident) -> Verdicts:
 
 
 def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
-    own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
-    name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+    parameter = (
+        "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    )
+    name, value = (
+        (parameter, device.parameters[parameter])
+        if parameter in device.parameters
+        else fencing_option(incident, "timeout")
+    )
     timeout_ms, msgwait_ms = milliseconds(value) or _DEFAULT_FENCING_MS, header.msgwait_s * 1000
     if timeout_ms >= msgwait_ms * 6 // 5:
         return PASSED
-    enough = f"{2 * header.msgwait_s}s"
+    advised = f"{2 * header.msgwait_s}s"
     # external/sbd refuses once, and then raises the property itself: sbd_validate_timeout() in agent/sbd.in.
-    is_only_way = agent_type(device.agent) == "fence_sbd" and len(devices(incident)) == 1
+    has_no_fallback = agent_type(device.agent) == "fence_sbd" and len(devices(incident)) == 1
     return Violation(
         "short",
-        [device.parameter_sources.get(own) or property_source(incident, name), header.sources[1]],
-        set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough),
-        at_most=failing_if(timeout_ms < msgwait_ms and is_only_way and not fences_by_watchdog(incident)),
+        [device.parameter_sources.get(parameter) or property_source(incident, name), header.sources[1]],
+        set_parameter(incident, device.id, parameter, advised)
+        if name == parameter
+        else set_property(incident, name, advised),
+        at_most=failing_if(timeout_ms < msgwait_ms and has_no_fallback and not fences_by_watchdog(incident)),
         resource=device.id,
         setting=name,
         timeout=seconds(timeout_ms),
@@ -152,7 +160,7 @@ def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeade
 @check("sbd-disk-names", _needs_sbd, _needs_disks)
 def _disk_names(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
-    for setting in {row.value: row for row in _each(incident, "SBD_DEVICE").values()}.values():
+    for setting in {row.value: row for row in _setting_by_node(incident, "SBD_DEVICE").values()}.values():
         disks = _DISK.findall(setting.value)
         if unstable := [disk for disk in disks if _UNSTABLE.fullmatch(disk)]:
             yield Violation("unstable", [setting.source], [cluster_daemons.SBD_SETTINGS], disks=listed(unstable))
@@ -178,17 +186,19 @@ def _slots(incident: Incident) -> Verdicts:
 def _without_slot(
     incident: Incident, node: str, lacking: dict[str | None, dict[str, SbdSlot]], listed_disks: int
 ) -> Violation:
-    configured = max((len(_DISK.findall(row.value)) for row in _each(incident, "SBD_DEVICE").values()), default=0)
+    configured = max(
+        (len(_DISK.findall(row.value)) for row in _setting_by_node(incident, "SBD_DEVICE").values()), default=0
+    )
     # A message must reach most disks, and a host map may give the slot another name.
-    is_most = None not in lacking and 2 * len(lacking) >= max(configured, listed_disks)
-    is_only_way = all(
+    is_majority = None not in lacking and 2 * len(lacking) >= max(configured, listed_disks)
+    has_no_fallback = all(
         row in _sbd_devices(incident) and "pcmk_host_map" not in row.parameters for row in devices(incident)
     )
     return Violation(
         "missing",
         [slot.source for slots in lacking.values() for slot in slots.values()],
         [fence_devices.ALLOCATE_SBD_SLOT.given(sbd_device=disk, target=node) for disk in lacking],
-        at_most=failing_if(is_most and is_only_way and not fences_by_watchdog(incident)),
+        at_most=failing_if(is_majority and has_no_fallback and not fences_by_watchdog(incident)),
         node=node,
         disks=listed(filter(None, lacking)),
     )
@@ -196,17 +206,20 @@ def _without_slot(
 
 @check("sbd-same-disks", _needs_sbd, _needs_disks)
 def _same_disks(incident: Incident) -> Verdicts:
-    lists = {node or row.source.file: (row.value, row.source) for node, row in _each(incident, "SBD_DEVICE").items()}
+    lists = {
+        node or row.source.file: (row.value, row.source)
+        for node, row in _setting_by_node(incident, "SBD_DEVICE").items()
+    }
     for device in _sbd_devices(incident):
         for name in {"sbd_device", "devices"} & device.parameters.keys():
             lists[device.id] = device.parameters[name], device.parameter_sources[name]
     disks = {place: ";".join(sorted(_DISK.findall(value))) for place, (value, _) in lists.items()}
     if len(set(disks.values())) > 1:
         sources = [source for _, source in lists.values()]
-        yield Violation("differ", sources, [cluster_daemons.SBD_SETTINGS], values=on_each(disks))
-    elif bare := [node for node in _settings(incident) if node and node not in lists]:
-        sources = [next(iter(_settings(incident)[node].values())).source for node in bare]
-        yield Violation("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(bare))
+        yield Violation("differ", sources, [cluster_daemons.SBD_SETTINGS], values=values_by_node(disks))
+    elif without_disks := [node for node in _settings(incident) if node and node not in lists]:
+        sources = [next(iter(_settings(incident)[node].values())).source for node in without_disks]
+        yield Violation("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(without_disks))
     else:
         yield PASSED if len(lists) > 1 else _NO_SETTINGS
 
@@ -214,7 +227,7 @@ def _same_disks(incident: Incident) -> Verdicts:
 @check("sbd-watches-pacemaker", _needs_sbd)
 def _watches_pacemaker(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
-    for node, setting in _each(incident, "SBD_PACEMAKER").items():
+    for node, setting in _setting_by_node(incident, "SBD_PACEMAKER").items():
         if not is_true(setting.value):
             yield Violation(
                 "off", [setting.source], [cluster_daemons.SBD_SETTINGS.on(node)], node=node, value=setting.value
@@ -246,7 +259,7 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
         kind,
         [property_source(incident, name, "have-watchdog"), setting.source if setting else None],
         set_property(incident, name, f"{2 * watchdog_s}s"),
-        at_most=failing_if(is_whole(incident)),
+        at_most=failing_if(is_configuration_complete(incident)),
         setting=name,
         timeout=seconds(milliseconds(value)),
         watchdog=watchdog_s,
@@ -258,8 +271,8 @@ def _diskless_quorum(incident: Incident) -> Verdicts:
     if _has_disks(incident) or not fences_by_watchdog(incident):
         return
     if not corosync_settings(incident):
-        yield Lacks("corosync.conf")
-    elif node_count(incident) != TWO or has_quorum_device(incident):
+        yield MissingInput("corosync.conf")
+    elif node_count(incident) != TWO_NODES or has_quorum_device(incident):
         yield PASSED
     elif not _settings(incident):
         yield _NO_SETTINGS
@@ -273,7 +286,7 @@ def _quorum_device(incident: Incident) -> Verdicts:
     if _has_disks(incident):
         return
     if not corosync_settings(incident):
-        yield Lacks("corosync.conf")
+        yield MissingInput("corosync.conf")
     elif has_quorum_device(incident) and not _settings(incident):
         yield _NO_SETTINGS
     elif has_quorum_device(incident):

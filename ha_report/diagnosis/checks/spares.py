@@ -5,12 +5,18 @@ from functools import partial
 from itertools import pairwise
 
 from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
-from ha_report.diagnosis.checks.cluster import CheckedService, needs_configuration, on_each, services, using
+from ha_report.diagnosis.checks.cluster import (
+    CheckedService,
+    needs_configuration,
+    resources_with_agent,
+    services,
+    values_by_node,
+)
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
     Check,
-    Lacks,
+    MissingInput,
     Verdicts,
     Violation,
     Words,
@@ -38,29 +44,29 @@ from ha_report.placement.cib_at_time import scheduled
 _ACCOUNTS = ("user", "pgdba")
 
 
-def _of_each_service(name: str) -> Callable[[Callable[[Incident, CheckedService], Verdicts]], Check]:
-    """Return the decorator that makes a check of all services of a function that looks at one."""
-    return lambda look: Check(name, partial(_of_all, look), ())
+def _service_check(name: str) -> Callable[[Callable[[Incident, CheckedService], Verdicts]], Check]:
+    """Return a decorator that turns a check of one service into a check of all services."""
+    return lambda check_service: Check(name, partial(_check_all_services, check_service), ())
 
 
-def _of_all(look: Callable[[Incident, CheckedService], Verdicts], incident: Incident) -> Verdicts:
+def _check_all_services(check_service: Callable[[Incident, CheckedService], Verdicts], incident: Incident) -> Verdicts:
     if scheduled(incident) is None:
         yield NO_CIB
     for service in services(incident):
-        yield from look(incident, service)
+        yield from check_service(incident, service)
 
 
 def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterator[Violation]:
     """Yield the faults of these kinds on a service's spare nodes, each with all nodes that have it."""
     resource = service.configured
-    alike: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
+    groups: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
     for node in service.spares:
         for fault in start_faults(incident, resource.id, node):
             if fault.kind in kinds and (fault.rc or fault.kind != "no-path" or not _is_tested(incident, service)):
-                alike.setdefault((fault.kind, fault.thing), {})[node] = fault
-    for (kind, thing), by_node in alike.items():
+                groups.setdefault((fault.kind, fault.thing), {})[node] = fault
+    for (kind, subject), by_node in groups.items():
         faults = list(by_node.values())
-        words: Words = dict.fromkeys(("nic", "agent", "path", "account"), thing)
+        words: Words = dict.fromkeys(("nic", "agent", "path", "account"), subject)
         yield Violation(
             "masked" if kind == "unit-masked" else "missing",
             [source for fault in faults for source in start_proof(incident, resource.id, fault)],
@@ -75,36 +81,39 @@ def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterato
 
 
 def _is_tested(incident: Incident, service: CheckedService) -> bool:
-    """Say whether the service's needs were tested on its spares, which decides whether a difference matters."""
-    pairs = [(home, node) for home in service.runs_on[:1] for node in service.spares]
+    """Say whether the service's requirements were tested on its spare nodes.
+
+    If so, a mere difference is not reported.
+    """
+    pairs = [(active_node, node) for active_node in service.runs_on[:1] for node in service.spares]
     return bool(pairs) and all(are_needs_tested(incident, service.configured.id, *pair) for pair in pairs)
 
 
-def _made(service: CheckedService, file: str, is_known: Callable[[str], object]) -> Verdicts:
-    """Yield for each spare node whether the files have the fact that a check needs."""
-    return (PASSED if is_known(node) else Lacks(file) for node in service.spares)
+def _data_verdicts(service: CheckedService, file: str, is_known: Callable[[str], object]) -> Verdicts:
+    """Yield PASSED for each spare node for which the required data is known, and the missing file for the others."""
+    return (PASSED if is_known(node) else MissingInput(file) for node in service.spares)
 
 
-def _of_address(incident: Incident, service: CheckedService, *kinds: str) -> Verdicts:
+def _address_verdicts(incident: Incident, service: CheckedService, *kinds: str) -> Verdicts:
     def is_known(node: str) -> bool:
         network = network_at(incident, node, None)
         return network is not None and network.is_whole and bool(network.addresses)
 
     if agent_type(service.configured.agent) in ("IPaddr2", "IPaddr"):
-        yield from _made(service, "ip_addr.txt", is_known)
+        yield from _data_verdicts(service, "ip_addr.txt", is_known)
         yield from _faults(incident, service, *kinds)
 
 
-@_of_each_service("address-network")
+@_service_check("address-network")
 def _address_network(incident: Incident, service: CheckedService) -> Verdicts:
     if needs_route(service.configured.parameters):
-        yield from _of_address(incident, service, "no-segment", "interface-down")
+        yield from _address_verdicts(incident, service, "no-segment", "interface-down")
 
 
-@_of_each_service("address-interface")
+@_service_check("address-interface")
 def _address_interface(incident: Incident, service: CheckedService) -> Verdicts:
     if service.configured.parameters.get("nic"):
-        yield from _of_address(incident, service, "no-interface")
+        yield from _address_verdicts(incident, service, "no-interface")
 
 
 @check("interface-names", needs_configuration)
@@ -115,7 +124,7 @@ def _interface_names(incident: Incident) -> Verdicts:
         found = interfaces_in_segment(incident, address)
         names = {name for name, _ in found.values()}
         if len(names) <= 1:
-            yield PASSED if len(last_networks(incident)) > 1 else Lacks("ip_addr.txt")
+            yield PASSED if len(last_networks(incident)) > 1 else MissingInput("ip_addr.txt")
             continue
         yield Violation(
             "differ",
@@ -124,16 +133,16 @@ def _interface_names(incident: Incident) -> Verdicts:
             verify=[networking.CONNECTED_ROUTE.given(ip=address)],
             resource=resource.id,
             address=address,
-            told=on_each({node: name for node, (name, _) in found.items()}),
+            told=values_by_node({node: name for node, (name, _) in found.items()}),
         )
 
 
-@_of_each_service("agents-installed")
+@_service_check("agents-installed")
 def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
     name, agent, cib = service.configured.id, service.configured.agent, scheduled(incident)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
-    yield from _made(
+    yield from _data_verdicts(
         service,
         "agents.txt",
         lambda node: node in refused or agent_on(incident, node, agent) or unit_of(incident, node, agent),
@@ -147,51 +156,55 @@ def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
         yield Violation("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
 
 
-@_of_each_service("files-present")
+@_service_check("files-present")
 def _files_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-path")
     for parameter, path in resource.parameters.items():
         if path.startswith("/") and has_fixed_content(path) and not is_below(path, *cluster_mounts(incident)):
             rows = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
-            yield from _made(service, "paths.txt", rows.get)
+            yield from _data_verdicts(service, "paths.txt", rows.get)
             sums = {node: row for node, row in rows.items() if row and row.checksum}
-            is_alike = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
-            if len({row.checksum for row in sums.values()}) > 1 and not is_alike and not _is_tested(incident, service):
+            is_equivalent = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
+            if (
+                len({row.checksum for row in sums.values()}) > 1
+                and not is_equivalent
+                and not _is_tested(incident, service)
+            ):
                 steps = [cluster_daemons.FILE_SUM.given(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
                 yield Violation("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
 
 
-@_of_each_service("accounts-present")
+@_service_check("accounts-present")
 def _accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-account")
     for account in filter(None, map(resource.parameters.get, _ACCOUNTS)):
         rows = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
-        yield from _made(service, "accounts.txt", rows.get)
+        yield from _data_verdicts(service, "accounts.txt", rows.get)
         known = {node: row for node, row in rows.items() if row and row.uid is not None}
         if (
             len({row.uid for row in known.values()}) > 1
-            and using(incident, "Filesystem")
+            and resources_with_agent(incident, "Filesystem")
             and not _is_tested(incident, service)
         ):
-            ids = on_each({node: str(row.uid) for node, row in known.items()})
+            ids = values_by_node({node: str(row.uid) for node, row in known.items()})
             steps = [system.USER.given(name=account)]
             yield Violation(
                 "ids", [row.source for row in known.values()], steps, resource=resource.id, account=account, values=ids
             )
 
 
-@_of_each_service("certificates")
+@_service_check("certificates")
 def _certificates(incident: Incident, service: CheckedService) -> Verdicts:
     name = service.configured.id
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
-            is_near = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
+            expires_soon = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
             yield (
                 Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
-                if is_near
+                if expires_soon
                 else PASSED
             )
 
@@ -207,12 +220,15 @@ def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
 
 
 def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -> bool:
-    """Say whether a resource may keep a connection to a port; a proxy, which connects for each request, starts without."""
+    """Say whether a resource may hold a persistent connection to a port.
+
+    A proxy connects per request, and starts without it.
+    """
     is_connected = any(need.thing.endswith(f":{port}") for need in needs_of(incident, node, resource, "peer"))
     return is_connected or not needs_of(incident, node, resource, "process")
 
 
-@_of_each_service("order-of-clients")
+@_service_check("order-of-clients")
 def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
     wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]

@@ -13,8 +13,25 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch_attributes,
 )
-from ha_report.diagnosis.checks.cluster import TWO, clone_of, full_nodes, is_whole, meta_of, needs_configuration, using
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Lacks, Verdict, Verdicts, Violation, check, failing_if
+from ha_report.diagnosis.checks.cluster import (
+    TWO_NODES,
+    clone_of,
+    full_nodes,
+    is_configuration_complete,
+    meta_of,
+    needs_configuration,
+    resources_with_agent,
+)
+from ha_report.diagnosis.checks.verdicts import (
+    NO_CIB,
+    PASSED,
+    MissingInput,
+    Verdict,
+    Verdicts,
+    Violation,
+    check,
+    failing_if,
+)
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
@@ -34,14 +51,14 @@ _HANA = ("SAPHana", "SAPHanaController")
 
 
 def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, SystemSetting], Source] | None:
-    """Return the options of a resource in drbd.conf with those of the common section, and its line; None if unknown."""
+    """Return a DRBD resource's options, merged with the common section, and its line in drbd.conf; None if unknown."""
     name = resource.parameters.get("drbd_resource")
     sections = [(node, row) for node, facts in machine_facts(incident) for row in facts.drbd_resources]
-    node, own = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
-    if own is None:
+    node, section = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
+    if section is None:
         return None
     common = [option for other, row in sections if other == node and row.name is None for option in row.options]
-    return {option.name: option for option in (*common, *own.options)}, own.source
+    return {option.name: option for option in (*common, *section.options)}, section.source
 
 
 def _value(options: dict[str, SystemSetting], name: str, default: str) -> str:
@@ -50,9 +67,9 @@ def _value(options: dict[str, SystemSetting], name: str, default: str) -> str:
 
 @check("drbd-fencing", needs_configuration)
 def _drbd_fencing(incident: Incident) -> Verdicts:
-    for resource in using(incident, "drbd"):
+    for resource in resources_with_agent(incident, "drbd"):
         if (found := _drbd_options(incident, resource)) is None:
-            yield Lacks("drbd.conf")
+            yield MissingInput("drbd.conf")
             continue
         options, source = found
         has_policy = _value(options, "fencing", "dont-care") != "dont-care"
@@ -68,9 +85,9 @@ def _drbd_fencing(incident: Incident) -> Verdicts:
 
 @check("drbd-protocol", needs_configuration)
 def _drbd_protocol(incident: Incident) -> Verdicts:
-    for resource in using(incident, "drbd"):
+    for resource in resources_with_agent(incident, "drbd"):
         if (found := _drbd_options(incident, resource)) is None:
-            yield Lacks("drbd.conf")
+            yield MissingInput("drbd.conf")
         elif (protocol := _value(found[0], "protocol", "C").upper()) == "C":
             yield PASSED
         else:
@@ -82,10 +99,10 @@ def _drbd_protocol(incident: Incident) -> Verdicts:
 
 @check("drbd-state", needs_configuration)
 def _drbd_state(incident: Incident) -> Verdicts:
-    if not using(incident, "drbd"):
+    if not resources_with_agent(incident, "drbd"):
         return
     newest = {node: facts.drbd_connections for node, facts in machine_facts(incident) if facts.drbd_connections}
-    yield PASSED if newest else Lacks("drbd_info.txt")
+    yield PASSED if newest else MissingInput("drbd_info.txt")
     for node, connections in newest.items():
         faults = {row.device: fault for row in connections if (fault := _drbd_fault(incident, row.host or node, row))}
         yield from faults.values()
@@ -98,7 +115,11 @@ def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Vi
         return None
     if row.disk in ("Inconsistent", "Outdated"):
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
-        is_last = not is_connected and len(full_nodes(incident)) == TWO and len(using(incident, "drbd")) == 1
+        is_last = (
+            not is_connected
+            and len(full_nodes(incident)) == TWO_NODES
+            and len(resources_with_agent(incident, "drbd")) == 1
+        )
         return Violation(
             "stale", [row.source], steps, at_most=failing_if(is_last), node=node, device=row.device, disk=row.disk
         )
@@ -109,10 +130,10 @@ def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Vi
 
 @check("drbd-clone", needs_configuration)
 def _drbd_clone(incident: Incident) -> Verdicts:
-    for resource in using(incident, "drbd"):
+    for resource in resources_with_agent(incident, "drbd"):
         clone = clone_of(incident, resource.id)
-        if clone is None or not is_whole(incident):
-            yield from [] if is_whole(incident) else [NO_CIB]
+        if clone is None or not is_configuration_complete(incident):
+            yield from [] if is_configuration_complete(incident) else [NO_CIB]
             continue
         yield PASSED
         is_waived = is_true(resource.parameters.get("ignore_missing_notifications"))
@@ -128,30 +149,30 @@ def _drbd_clone(incident: Incident) -> Verdicts:
                 )
 
 
-def _shared(incident: Incident) -> list[ConfiguredResource]:
-    file_systems = using(incident, "Filesystem")
+def _cluster_file_systems(incident: Incident) -> list[ConfiguredResource]:
+    file_systems = resources_with_agent(incident, "Filesystem")
     return [resource for resource in file_systems if resource.parameters.get("fstype") in _CLUSTER_FILE_SYSTEMS]
 
 
 @check("freeze-without-quorum", needs_configuration)
 def _freeze_without_quorum(incident: Incident) -> Verdicts:
     policy = properties_of(incident).get("no-quorum-policy", "stop")
-    for resource in _shared(incident)[:1]:
-        if policy in ("stop", "demote") and is_whole(incident):
+    for resource in _cluster_file_systems(incident)[:1]:
+        if policy in ("stop", "demote") and is_configuration_complete(incident):
             sources = [property_source(incident, "no-quorum-policy"), resource.parameter_sources.get("fstype")]
             steps = set_property(incident, "no-quorum-policy", "freeze")
             yield Violation(
                 "stops", sources, steps, resource=resource.id, policy=policy, type=resource.parameters["fstype"]
             )
         else:
-            yield PASSED if is_whole(incident) else NO_CIB
+            yield PASSED if is_configuration_complete(incident) else NO_CIB
 
 
 @check("lock-manager", needs_configuration)
 def _lock_manager(incident: Incident) -> Verdicts:
-    managers = using(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
-    for resource in _shared(incident):
-        if not is_whole(incident):
+    managers = resources_with_agent(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
+    for resource in _cluster_file_systems(incident):
+        if not is_configuration_complete(incident):
             yield NO_CIB
         elif managers:
             yield _after_lock_manager(incident, resource, managers[0])
@@ -175,7 +196,7 @@ def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manage
 
 @check("cloned-file-system", needs_configuration)
 def _cloned_file_system(incident: Incident) -> Verdicts:
-    for resource in using(incident, "Filesystem"):
+    for resource in resources_with_agent(incident, "Filesystem"):
         clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
         if clone is None:
             continue
@@ -195,7 +216,7 @@ def _cloned_file_system(incident: Incident) -> Verdicts:
 
 @check("hana-in-sync", needs_configuration)
 def _hana_replication(incident: Incident) -> Verdicts:
-    for resource in using(incident, *_HANA):
+    for resource in resources_with_agent(incident, *_HANA):
         sid = resource.parameters.get("SID", "").lower()
         states = _hana_attributes(
             incident, re.compile(rf"hana_{re.escape(sid)}_(?:sync_state|site_sr(?:Hook|Poll)_.+)")
@@ -208,11 +229,11 @@ def _hana_replication(incident: Incident) -> Verdicts:
         elif "async" in modes and not {"sync", "syncmem"} & modes.keys():
             yield Violation("asynchronous", [modes["async"]], steps, resource=resource.id)
         else:
-            yield PASSED if "SOK" in states else Lacks("crm_mon.txt")
+            yield PASSED if "SOK" in states else MissingInput("crm_mon.txt")
 
 
 def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, Source | None]:
-    """Return the values of some attributes of the nodes, or of the sites in the properties, each with a line."""
+    """Map the values of the matching node attributes and cluster properties to their source lines."""
     found = {
         value: property_source(incident, name)
         for name, value in properties_of(incident).items()

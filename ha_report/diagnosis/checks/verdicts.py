@@ -1,4 +1,4 @@
-"""A check, and what its function yields for each thing that it looks at.  One that yields nothing does not apply."""
+"""Defines checks and the verdicts that they yield. A check that yields nothing does not apply."""
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
@@ -11,10 +11,10 @@ Words = dict[str, Any]
 
 
 class Violation:
-    """Something is wrong.  `kind` names a table of the check's texts, and `words` fill these in.
+    """A problem that a check found.
 
-    `resource` and `node` are words, too.  The word `count` chooses between the singular and the plural.
-    `at_most` lowers the level of the texts, as where the files do not prove that a failover fails.
+    `kind` selects one of the check's texts. `words`, `resource` and `node` fill its placeholders, and `count` selects
+    singular or plural. `at_most` caps the level, for example when the files do not prove that a failover would fail.
     """
 
     def __init__(
@@ -35,44 +35,46 @@ class Violation:
         self.words = {"resource": resource, "node": node, **words}
 
 
-class Lacks(NamedTuple):
-    """A file is missing."""
+class MissingInput(NamedTuple):
+    """The check could not be made because a file is missing."""
 
     file: str  # its name in a bundle
 
 
 class Passed:
-    """All is as it should be."""
+    """The check found no problem."""
 
 
 PASSED = Passed()
-Verdict = Violation | Lacks | Passed
+Verdict = Violation | MissingInput | Passed
 Verdicts = Iterator[Verdict]
-NO_CIB = Lacks("cib.xml")
-# None if a check can be made; else the files that it lacks, which are none if it does not apply.
-Unmet = list[Lacks] | None
+NO_CIB = MissingInput("cib.xml")
+# The result of a precondition: None if it is met, else the missing files (none if the check does not apply).
+UnmetCondition = list[MissingInput] | None
 
 
 class Check(NamedTuple):
-    """A function that looks at the set-up, with the conditions under which it is called."""
+    """A function that inspects the cluster's setup, and its preconditions."""
 
     id: str  # also the name of its texts
-    look: Callable[[Incident], Verdicts]
-    conditions: tuple[Callable[[Incident], Unmet], ...]
+    inspect: Callable[[Incident], Verdicts]
+    conditions: tuple[Callable[[Incident], UnmetCondition], ...]
 
     def __call__(self, incident: Incident) -> Iterable[Verdict]:
-        """Return the verdicts of the function, or what the first condition that is not met lacks."""
+        """Return the function's verdicts, or the missing files of the first unmet precondition."""
         for condition in self.conditions:
-            if (lacks := condition(incident)) is not None:
-                return lacks
-        return self.look(incident)
+            if (missing_files := condition(incident)) is not None:
+                return missing_files
+        return self.inspect(incident)
 
 
-def check(name: str, *conditions: Callable[[Incident], Unmet]) -> Callable[[Callable[[Incident], Verdicts]], Check]:
-    """Return the decorator that makes a check of a function."""
-    return lambda look: Check(name, look, conditions)
+def check(
+    name: str, *conditions: Callable[[Incident], UnmetCondition]
+) -> Callable[[Callable[[Incident], Verdicts]], Check]:
+    """Return a decorator that turns a function into a check."""
+    return lambda inspect: Check(name, inspect, conditions)
 
 
 def failing_if(is_proven: object) -> CheckLevel:
-    """Return the highest level of a fault that makes a failover fail only under a further condition."""
+    """Return WILL_FAIL if the failure is proven, and AT_RISK otherwise."""
     return CheckLevel.WILL_FAIL if is_proven else CheckLevel.AT_RISK

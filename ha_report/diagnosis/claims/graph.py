@@ -1,6 +1,6 @@
-"""The graph of claims: which are rivals, which repeat each other, and which cause others.
+"""Relates claims (the rules' unranked findings): which compete, which repeat each other, and which cause others.
 
-An edge leads from the claim that wins, comes first or is the cause, to the other one.  Claims are numbered.
+An edge points from the claim that is kept, or is the cause, to the other claim. Claims are identified by number.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from ha_report.diagnosis.claims.subjects import (
     affected_resources,
     explained_failures,
     failures_of_each,
-    has_cost_a_node,
+    involves_node_loss,
 )
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.rule_definition import Rule
@@ -43,7 +43,7 @@ class Relation(Enum):
 
     RIVAL = "explains the same failure better than"
     COVERS = "quotes or explains the message of"
-    FORESHADOWED = "has the same cause as the earlier monitor of"
+    PRECEDING_MONITOR = "has the same cause as the earlier monitor of"
     RECURS = "is the same fault as"
     CAUSES = "causes"
 
@@ -57,9 +57,9 @@ class Edge(NamedTuple):
 
 
 def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
-    """Yield an edge to each claim that is the best explanation of none of its failures.
+    """Yield an edge to each claim whose failures are all explained better by other claims.
 
-    The deeper claim is better, then the surer one, then the one that explains more failures.
+    Last-resort rules lose. Otherwise confidence decides, then depth, then the number of failures explained.
     """
     explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
 
@@ -77,25 +77,25 @@ def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Ite
         for failure in explained[number]:
             best.setdefault(failure, number)
     winners = set(best.values())
-    for number, own in explained.items():
-        if own and number not in winners:
-            yield Edge(best[min(own)], Relation.RIVAL, number)
+    for number, failure_numbers in explained.items():
+        if failure_numbers and number not in winners:
+            yield Edge(best[min(failure_numbers)], Relation.RIVAL, number)
 
 
 def rival_obstacles(claims: Claims) -> Iterator[Edge]:
-    """Yield an edge to each warning on resources that may be held back, from an error that proves it for all of them."""
-    held = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
+    """Yield an edge to each warning that resources may be blocked, if errors already prove that for all of them."""
+    held_back = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
     errors = {
-        name: number for number, each in held.items() if each.severity == "error" for name in each.claim.resources
+        name: number for number, each in held_back.items() if each.severity == "error" for name in each.claim.resources
     }
-    for target, finding in held.items():
+    for target, finding in held_back.items():
         names = finding.claim.resources
         if finding.severity == "warning" and names and all(name in errors for name in names):
             yield Edge(errors[names[0]], Relation.RIVAL, target)
 
 
 def covered(claims: Claims) -> Iterator[Edge]:
-    """Yield an edge to each claim on a daemon's message that an error quotes, or that follows from one by its row."""
+    """Yield an edge to each claim about a daemon's message that an error quotes or is known to cause."""
     follows = {row.id: row.follows for row in daemon_symptoms()}
     errors = {
         number: finding
@@ -123,32 +123,41 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
 
 def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
     """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
-    known = failures(incident)
+    all_failures = failures(incident)
     explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
     monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
-    for number, own in explained.items():
-        if own and (first := known[min(own)]).operation == "monitor" and not first.is_probe:
+    for number, failure_numbers in explained.items():
+        if (
+            failure_numbers
+            and (first := all_failures[min(failure_numbers)]).operation == "monitor"
+            and not first.is_probe
+        ):
             monitors[first.resource, first.node].append(number)
-    for source, own in explained.items():
-        if {known[each].operation for each in own} in ({"start"}, {"stop"}):
-            earlier = monitors[known[min(own)].resource, claims[source].node]
+    for source, failure_numbers in explained.items():
+        if {all_failures[each].operation for each in failure_numbers} in ({"start"}, {"stop"}):
+            earlier = monitors[all_failures[min(failure_numbers)].resource, claims[source].node]
             for target in earlier:
-                if len(explained[target] - own) == 1 and _foreshadows(incident, claims[target], claims[source]):
+                if len(explained[target] - failure_numbers) == 1 and _precedes_with_same_cause(
+                    incident, claims[target], claims[source]
+                ):
                     earlier.remove(target)
-                    yield Edge(source, Relation.FORESHADOWED, target)
+                    yield Edge(source, Relation.PRECEDING_MONITOR, target)
                     break
 
 
-def _foreshadows(incident: Incident, monitor: Finding, later: Finding) -> bool:
+def _precedes_with_same_cause(incident: Incident, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
     is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 
 
 def _cause_of(incident: Incident, finding: Finding) -> str | None:
-    """Before Pacemaker 1.1.18, a failure without a reason can show that of an earlier one."""
-    said = _messages(finding) if has_pacemaker(incident, 1, 1, 18) else []
-    return finding.claim.faulty or finding.symptom or next(iter(said), None)
+    """Return a key for a failure's cause.
+
+    Messages are ignored before Pacemaker 1.1.18, which can repeat a stale exit reason.
+    """
+    messages = _messages(finding) if has_pacemaker(incident, 1, 1, 18) else []
+    return finding.claim.faulty or finding.symptom or next(iter(messages), None)
 
 
 def _messages(finding: Finding) -> list[str]:
@@ -156,19 +165,22 @@ def _messages(finding: Finding) -> list[str]:
 
 
 def _seconds_between(first: Finding, second: Finding) -> float:
-    """Return how much later the second claim is; without a time, it is not known to be later at all."""
+    """Return the seconds from the first claim to the second, or minus infinity if either has no time."""
     return (second.time - first.time).total_seconds() if first.time and second.time else -inf
 
 
 def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
-    """Yield an edge to each claim from the surest other one that is its cause, by a link or by a thing that it names."""
-    by_thing: dict[tuple[str | None, str], list[int]] = defaultdict(list)
+    """Yield an edge to each claim from its most confident cause.
+
+    Causes come from the link table, or from a faulty path or address that the claim's messages mention.
+    """
+    by_object: dict[tuple[str | None, str], list[int]] = defaultdict(list)
     by_id: dict[str | None, list[int]] = defaultdict(list)
     for number, finding in claims.items():
         by_id[finding.rule].append(number)
         by_id[finding.symptom].append(number)
-        for thing in _broken_things(incident, finding):
-            by_thing[finding.node, thing].append(number)
+        for object_name in _faulty_objects(incident, finding):
+            by_object[finding.node, object_name].append(number)
     for target, effect in claims.items():
         found = [
             source
@@ -178,7 +190,11 @@ def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
             for source in by_id.get(name, ())
             if source != target and TESTS[link.test](incident, claims[source], effect)
         ]
-        needed = (source for thing in _needed_things(effect) for source in by_thing.get((effect.node, thing), ()))
+        needed = (
+            source
+            for object_name in _mentioned_objects(effect)
+            for source in by_object.get((effect.node, object_name), ())
+        )
         found += [source for source in needed if _was_broken_then(claims[source], effect)]
         if found:
             yield Edge(
@@ -188,30 +204,37 @@ def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
             )
 
 
-def _broken_things(incident: Incident, finding: Finding) -> list[str]:
-    """Return the mount point or address that a failed resource provides, and the thing that is proved to be faulty."""
+def _faulty_objects(incident: Incident, finding: Finding) -> list[str]:
+    """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
     parameters = parameters_of(incident, base_name(finding.resource or "")) or {}
-    return [thing for thing in (parameters.get("directory"), parameters.get("ip"), finding.claim.faulty) if thing]
+    return [
+        object_name
+        for object_name in (parameters.get("directory"), parameters.get("ip"), finding.claim.faulty)
+        if object_name
+    ]
 
 
-def _needed_things(finding: Finding) -> Iterator[str]:
-    """Yield the addresses and paths in the messages of a failure without a proved fault, and the folders above the paths."""
+def _mentioned_objects(finding: Finding) -> Iterator[str]:
+    """Yield the addresses, paths and parent directories in the messages of a failure that has no proven fault."""
     for message in map(Message, _messages(finding) if finding.resource and not finding.claim.faulty else ()):
         yield from map(str, message.addresses)
         yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
 
 
 def _was_broken_then(cause: Finding, effect: Finding) -> bool:
-    """A monitor can notice a fault some time after a service has."""
+    """Say whether the cause was present when the effect began.
+
+    A monitor can notice a fault later than a service does.
+    """
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
     is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     return cause.resource != effect.resource and is_near and not is_over
 
 
 def as_deep_as(cause: Finding, effect: Finding) -> Finding:
-    """Return a claim as the end of a chain, which explains as much as its cause does."""
+    """Return `effect` with the depth of `cause`, if the cause explains more."""
     return effect._replace(claim=effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth)))
 
 
@@ -220,7 +243,10 @@ def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
 
 
 def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    """An event needs a cause that is known to be no later; a state can have one from any time."""
+    """Say whether the cause is an error on an absent node.
+
+    It must precede an event, but a state can have a cause from any time.
+    """
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
     is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
@@ -243,7 +269,7 @@ def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Find
 
 def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
     is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    return is_soon and has_cost_a_node(incident, cause)
+    return is_soon and involves_node_loss(incident, cause)
 
 
 def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:

@@ -1,4 +1,4 @@
-"""Puts the graph into words: what caused a claim, and what no claim tells."""
+"""Turns the ranked claims into finished findings, by adding their causes, their impact and related errors."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
@@ -6,7 +6,7 @@ from itertools import islice
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.claims.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.findings.from_explanation import also_relevant
-from ha_report.diagnosis.impact.from_facts import explaining, with_impact
+from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
@@ -30,17 +30,19 @@ from ha_report.incident.wording.statements import began
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
-_OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
-_OF_ERROR = when_used(r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b")
-_QUOTED = 2  # lines of a cause, and stray errors
+_NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
+_ERROR_WORDS = when_used(
+    r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b"
+)
+_MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained errors
 
 
 def findings_in_words(
     incident: Incident, claims: Sequence[Finding], edges: Sequence[Edge], order: Sequence[int]
 ) -> list[Finding]:
-    """Return the findings of the claims with the numbers in `order`."""
+    """Return the finished findings for the claim numbers in `order`."""
     causes = {edge.target: edge.source for edge in edges if edge.relation == Relation.CAUSES}
-    monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.FORESHADOWED}
+    monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.PRECEDING_MONITOR}
     findings = []
     for number in order:
         finding = _with_monitor(incident, claims[number], monitors.get(number))
@@ -50,21 +52,21 @@ def findings_in_words(
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
         _add_once(incident, findings, addition)
     if findings:
-        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_on_other_nodes(incident, findings)))
+        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_causes_on_other_nodes(incident, findings)))
     if findings and findings[0].confidence != CERTAIN:
         findings[0] = findings[0]._replace(
-            parts=(*findings[0].parts, *islice(_stray_errors(incident, findings), _QUOTED))
+            parts=(*findings[0].parts, *islice(_unexplained_errors(incident, findings), _MAX_QUOTED))
         )
     return [_finished(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
 
 
-def _on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
-    """Yield the other causes for which the resource of the first finding is down: each node can have its own."""
+def _causes_on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+    """Yield the different faults that keep the first finding's resource down on other nodes."""
     first, nodes = findings[0], {findings[0].node}
     for other in findings[1:] if first.resource and first.claim.faulty else ():
-        is_own = other.resource == first.resource and other.claim.faulty not in (None, first.claim.faulty)
+        is_other_fault = other.resource == first.resource and other.claim.faulty not in (None, first.claim.faulty)
         if (
-            is_own
+            is_other_fault
             and other.node not in nodes
             and not other.claim.over_us
             and is_down_now(incident, other.resource or "")
@@ -74,20 +76,23 @@ def _on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator
             yield Part(Aspect.CAUSE, sentence, other.evidence[:1])
 
 
-def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
-    """Yield the leads among the pasted lines that no finding tells: the reason is often in words that no rule knows."""
+def _unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+    """Yield pasted error lines that no finding quotes. The cause is often in a message that no rule recognizes."""
     first = findings[0]
-    taken = {
+    quoted = {
         (line.file, line.line) for other in findings[1:] if other.confidence != POSSIBLE for line in other.evidence
     }
-    taken |= {(line.file, line.line) for part in first.parts for line in part.proof}
-    known = [first.title, first.cause, *(part.sentence for part in first.parts)]
-    least = Weight.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Weight.TROUBLE
+    quoted |= {(line.file, line.line) for part in first.parts for line in part.proof}
+    mentioned = [first.title, first.cause, *(part.sentence for part in first.parts)]
+    min_weight = Weight.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Weight.TROUBLE
     resource, node = (base_name(first.resource), first.node) if first.resource else (None, None)
     for line in leads_of(incident, Trouble(TroubleKind.MESSAGE, resource, node)):
-        is_new = line.source not in taken and not is_mentioned(line.words, *known)
-        is_clear, least = line.weight >= least and _OF_ERROR.search(f"{line.speaker} {line.text}"), Weight.REASON
-        known.append(line.words)
+        is_new = line.source not in quoted and not is_mentioned(line.words, *mentioned)
+        is_clear, min_weight = (
+            line.weight >= min_weight and _ERROR_WORDS.search(f"{line.speaker} {line.text}"),
+            Weight.REASON,
+        )
+        mentioned.append(line.words)
         if is_new and is_clear:
             yield also_relevant(line.speaker, line.words, quotes(incident, [line.source]))
 
@@ -95,23 +100,23 @@ def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[P
 def _add_once(
     incident: Incident, findings: list[Finding], addition: Callable[[Incident, Finding], Finding | None]
 ) -> None:
-    """Add what holds for the whole cluster to the first finding that it concerns."""
-    for place, finding in enumerate(findings):
-        if (longer := addition(incident, finding)) is not None:
-            findings[place] = longer
+    """Apply a cluster-wide addition to the first finding that accepts it."""
+    for index, finding in enumerate(findings):
+        if (extended := addition(incident, finding)) is not None:
+            findings[index] = extended
             return
 
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
-    """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
+    """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     finding = finding._replace(title=fitted(incident, finding.title))
-    told: list[Part] = []
+    distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
-        if part not in told and not (
-            part.words and is_mentioned(part.words, *filter(None, (each.words for each in told)))
+        if part not in distinct and not (
+            part.words and is_mentioned(part.words, *filter(None, (each.words for each in distinct)))
         ):
-            told.append(part)
-    parts = tuple(part for aspect in Aspect for part in told if part.aspect is aspect and part.sentence)
+            distinct.append(part)
+    parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
     return with_shown_confidence(finding)._replace(
         cause=Phrase.joined(
             part.sentence for part in parts if not (part.words and is_mentioned(part.words, finding.title))
@@ -124,21 +129,24 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
 
 
 def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -> Finding:
-    """Return a failed start with the failed monitor that made the cluster restart the resource."""
+    """Add to a failed start the failed monitor that made the cluster restart the resource."""
     if monitor is None or monitor.time is None or not monitor.claim.facts:
         return start
     failed = fact_with_id(incident, monitor.claim.facts[0])
     sentence = Phrase("{failure}, for the same reason.", failure=began(incident, [failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
-    return explaining(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
+    return with_explained_facts(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
 
-def _with_cause(incident: Incident, effect: Finding, cause: Finding, place: int) -> Finding:
-    """Return a finding with its cause, unless it quotes that already; one that only knows a state takes the remedy of the cause, too."""
+def _with_cause(incident: Incident, effect: Finding, cause: Finding, index: int) -> Finding:
+    """Add a cause to a finding that does not quote it yet.
+
+    A finding that only reports a state also takes the cause's remedy.
+    """
     if cause.evidence and cause.evidence[0] in effect.evidence:
         return effect
-    effect = effect._replace(claim=effect.claim._replace(caused_by=place))
-    linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_QUOTED]))
+    effect = effect._replace(claim=effect.claim._replace(caused_by=index))
+    linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_MAX_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps
         if cause.claim.is_cause_unknown and any(
@@ -155,10 +163,10 @@ def _with_cause(incident: Incident, effect: Finding, cause: Finding, place: int)
 
 
 def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
-    """Return a finding on lost nodes or lost quorum with the fault of a network card in a few pasted lines."""
+    """Add a network card fault from a pasted excerpt to a finding about lost nodes or quorum; None if not applicable."""
     topic = finding.claim.topic
-    is_of_network = topic in _OF_NETWORK or (topic == Topic.HELD_BACK and needs_quorum(incident))
-    card = pasted_card_fault(incident) if is_of_network else None
+    concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and needs_quorum(incident))
+    card = pasted_card_fault(incident) if concerns_network else None
     if card is None:
         return None
     if card.lines[0] in finding.evidence:
@@ -171,7 +179,7 @@ def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
 
 
 def _with_fence_race(incident: Incident, finding: Finding) -> Finding | None:
-    """Return a finding on lost links with the warning that two nodes decided to fence each other, if no result is known."""
+    """Add a warning to a network finding if two nodes decided to fence each other and the result is unknown."""
     if finding.claim.topic != Topic.NETWORK or fencings(incident):
         return None
     planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled")}
@@ -187,9 +195,9 @@ def _with_fence_race(incident: Incident, finding: Finding) -> Finding | None:
 
 
 def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
-    """Return a finding on absent nodes with the worst consequence, if it does not have it yet."""
+    """Add the loss of quorum to a finding about absent nodes; None if not applicable."""
     if finding.claim.includes_quorum:
         return finding
-    if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
+    if finding.claim.topic not in _NETWORK_TOPICS or not needs_quorum(incident):
         return None
-    return explaining(finding, (fact for fact in facts_of(incident, FactKind.NO_QUORUM) if fact.lasts))
+    return with_explained_facts(finding, (fact for fact in facts_of(incident, FactKind.NO_QUORUM) if fact.lasts))

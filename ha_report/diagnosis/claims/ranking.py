@@ -1,11 +1,11 @@
-"""The one ranking of claims.  Every output leads with the first."""
+"""Ranks the claims (the rules' findings). Every output leads with the top-ranked claim."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.claims.subjects import affected_resources, failures_of_each, has_cost_a_node
+from ha_report.diagnosis.claims.subjects import affected_resources, failures_of_each, involves_node_loss
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.cluster_config.lookups import multi_node_resources
@@ -33,7 +33,7 @@ SEVERITIES = ("error", "warning", "notice")
 
 
 class Urgency(IntEnum):
-    """How soon somebody has to look at a claim, by the history."""
+    """How urgently a claim needs attention; lower is more urgent."""
 
     ERROR_LASTS = 0
     NODE_OR_QUORUM_IS_LOST = 1
@@ -44,24 +44,24 @@ class Urgency(IntEnum):
 
 
 class OutageRelevance(IntEnum):
-    """What a claim has to do with the services at the end of the files."""
+    """How a claim affects the services at the end of the files."""
 
     KEEPS_ONE_DOWN = 0
-    MAY_KEEP_ONE_DOWN = 1  # or one of its resources is down for another reason, too, or has no promoted instance
+    MAY_KEEP_ONE_DOWN = 1  # also if a resource has a second reason to be down, or no promoted instance
     NONE = 2
     INSTANCE_IS_MISSING = 3  # the clone runs again, but not on that node
     OVER = 4
 
 
 class Rank(NamedTuple):
-    """The sort key of a claim; the least leads."""
+    """The sort key of a claim; the lowest comes first."""
 
     urgency: Urgency
     is_advice: bool
-    severity: int  # in SEVERITIES
+    severity: int  # index into SEVERITIES
     outage: OutageRelevance
-    spared_nodes: bool  # of a claim that is over: one that cost a node is graver
-    later_incidents: int  # of a claim that is over: the latest incident leads
+    spared_nodes: bool  # among past troubles, those that took a node down come first
+    later_incidents: int  # among past troubles, the latest incident comes first
     confidence: int
     time_us: int  # the earliest is most likely the cause of the others
 
@@ -75,36 +75,42 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
     }
     latest = max((each.time for each in claims.values() if each.time and each.severity == "error"), default=None)
     restarted = _likely_restarted(incident)
-    held = {
+    held_back = {
         name
         for finding in claims.values()
         if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
         for name in finding.claim.resources
     }
-    ranks, known = {}, failures(incident)
-    for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
+    ranks, all_failures = {}, failures(incident)
+    for (number, finding), failure_numbers in zip(
+        claims.items(), failures_of_each(incident, claims.values()), strict=True
+    ):
         rule = rules[finding.rule]
-        outage = _outage(incident, finding, rule, restarted, held)
-        if finding.resource and own and all(is_cleaned_up(incident, known[each]) for each in own):
+        outage = _outage(incident, finding, rule, restarted, held_back)
+        if (
+            finding.resource
+            and failure_numbers
+            and all(is_cleaned_up(incident, all_failures[each]) for each in failure_numbers)
+        ):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
-        is_old = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
+        is_old = is_outdated(incident, finding) or _is_stale_monitor_failure(incident, finding, latest)
         ranks[number] = Rank(
             urgency=Urgency.OUTDATED if is_old else _urgency(incident, finding, rule, outage),
             is_advice=finding.claim.depth == Depth.ADVICE,
             severity=SEVERITIES.index(_severity(incident, finding)),
             outage=outage,
-            spared_nodes=outage > OutageRelevance.NONE and not has_cost_a_node(incident, finding),
+            spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(incident, finding),
             later_incidents=later.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
             confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
-    return _state_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))
+    return _current_outage_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))
 
 
-def _state_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
-    """Return the ranks, led by a claim that explains a service that is down.
+def _current_outage_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
+    """Move the best claim that explains a current outage to the top.
 
-    A lasting error keeps the lead over a claim that knows no cause: it may be the cause.
+    If that claim has no cause or is not an error, an ongoing error stays on top, since it may be the cause.
     """
     down = {name for name in unintended_outages(incident) if is_down_now(incident, name)}
     best = next((number for number in ranks if not down.isdisjoint(claims[number].claim.outages)), None)
@@ -134,7 +140,7 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRel
 
 
 def _severity(incident: Incident, finding: Finding) -> str:
-    """Return the severity for the order: an error of unknown meaning does not lead if the cluster worked on after it."""
+    """Return the severity used for ranking. An unrecognized error counts as a notice if the cluster kept working."""
     return (
         "notice"
         if finding.claim.depth == Depth.QUOTATION and is_quotation_overtaken(incident, finding)
@@ -143,9 +149,12 @@ def _severity(incident: Incident, finding: Finding) -> str:
 
 
 def _outage(
-    incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held: Collection[str]
+    incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held_back: Collection[str]
 ) -> OutageRelevance:
-    """`held` are the resources that nothing would start now, whether or not they had failed."""
+    """Classify a claim's effect on services.
+
+    `held_back` are the resources that could not start now even without a failure.
+    """
     if finding.claim.depth == Depth.ADVICE:
         return OutageRelevance.NONE
     if finding.claim.over_us is not None:
@@ -159,7 +168,7 @@ def _outage(
     if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
         return OutageRelevance.OVER
     if impaired and name not in restarted:
-        is_held_anyway = name in held and finding.claim.topic != Topic.HELD_BACK
+        is_held_anyway = name in held_back and finding.claim.topic != Topic.HELD_BACK
         # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
         is_recovering = any(base_name(start.resource or "") in impaired for start, _ in starts_under_way(incident))
         is_sure = (
@@ -172,15 +181,18 @@ def _outage(
             if is_sure and impaired & down_resources(incident)
             else OutageRelevance.MAY_KEEP_ONE_DOWN
         )
-    places = whereabouts(incident, name)
-    if impaired or not places.running or finding.node in places.possibly:
+    location = whereabouts(incident, name)
+    if impaired or not location.running or finding.node in location.possibly:
         return OutageRelevance.NONE
-    is_missing = name in multi_node_resources(incident) and finding.node in places.stopped
+    is_missing = name in multi_node_resources(incident) and finding.node in location.stopped
     return OutageRelevance.INSTANCE_IS_MISSING if is_missing else OutageRelevance.OVER
 
 
 def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
-    """Say whether a claim is about a node that was not fenced, for which it does not matter whether its device runs."""
+    """Say whether a claim is about a failed fencing.
+
+    For its rank, it is irrelevant whether the fence device is running.
+    """
     return any(fact_with_id(incident, fact_id).kind is FactKind.FENCING_FAILED for fact_id in finding.claim.facts[:1])
 
 
@@ -193,8 +205,8 @@ def _failed_starts(incident: Incident) -> set[str]:
     return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
 
 
-def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
-    """Say whether only a monitor failed, days before the last error, and no status shows its resource: lists keep old failures."""
+def _is_stale_monitor_failure(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
+    """Say whether a claim is a stale monitor failure: days before the latest error, of a resource that no status shows."""
     if (
         finding.resource is None
         or finding.time is None
@@ -213,7 +225,7 @@ def _shown_resources(incident: Incident) -> set[str]:
 
 
 def _likely_restarted(incident: Incident) -> frozenset[str]:
-    """Return the resources of which only a recurring monitor failed, in a bare list that has worse failures."""
+    """Return the resources with only monitor failures, if the input is just a failure list that also has worse failures."""
     lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
     if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or cluster_events(incident):
         return frozenset()

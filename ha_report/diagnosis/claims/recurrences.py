@@ -7,8 +7,8 @@ from datetime import timedelta
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.claims.subjects import failures_of_each
-from ha_report.diagnosis.findings.equal_failures import cause_of
-from ha_report.diagnosis.findings.from_failures import cleanups
+from ha_report.diagnosis.findings.equal_failures import cause_key
+from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.facts.all_facts import fact_with_id
@@ -74,7 +74,7 @@ def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], 
     """Return a key shared by all claims about the same fault, or None if the claim cannot recur."""
     subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
     if failed:
-        return subject, cause_of(finding), frozenset((failure.operation, failure.rc) for failure in failed)
+        return subject, cause_key(finding), frozenset((failure.operation, failure.rc) for failure in failed)
     lasts = finding.claim.over_us is None
     message = finding.evidence[0].text.rpartition(": ")[2] if finding.evidence else ""
     if finding.claim.topic is Topic.MESSAGE and finding.node:
@@ -112,6 +112,6 @@ def _with_cleanups(incident: Incident, finding: Finding, merged_failures: Sequen
     if CLEAN_UP not in finding.remedy:
         return finding
     resource_failures = (failure for failure in merged_failures if failure.resource == merged_failures[-1].resource)
-    missing = (command for command in cleanups(incident, resource_failures) if command not in finding.remedy)
+    missing = (command for command in cleanup_commands(incident, resource_failures) if command not in finding.remedy)
     index = finding.remedy.index(CLEAN_UP) + 1
     return finding._replace(remedy=(*finding.remedy[:index], *missing, *finding.remedy[index:]))

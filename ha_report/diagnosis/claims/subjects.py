@@ -42,7 +42,7 @@ def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
     return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
 
 
-def has_cost_a_node(incident: Incident, finding: Finding) -> bool:
+def involves_node_loss(incident: Incident, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
     causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts] if fencings(incident) else []
     return tells_loss_of_node(incident, finding) or any(

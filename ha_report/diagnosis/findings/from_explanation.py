@@ -1,4 +1,4 @@
-"""Puts the explanation of a trouble into words: the title, the labelled parts and the steps of its finding."""
+"""Turns the explanation of a trouble into a finding's title, labelled parts and remedy."""
 
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import PurePosixPath
@@ -31,75 +31,76 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE, RULED_OUT, shown_confidence
 from ha_report.translation import Phrase
 
-_MOST_OTHER_FAULTS = 3  # sentences on them
-_MOST_NODES = 3  # whose lines are quoted
+_MOST_OTHER_FAULTS = 3  # sentences about secondary faults
+_MOST_NODES = 3  # nodes whose lines are quoted
 
 
 class FindingFrame(NamedTuple):
-    """What a finding keeps when its rule's own hypothesis is not the cause."""
+    """The title format and the steps that a rule contributes when the investigation finds the cause."""
 
-    title_for: Callable[[str], str] = lambda clause: clause  # makes the title of the clause of a cause
+    title_for: Callable[[str], str] = lambda clause: clause  # builds the title from a cause's clause
     before: tuple[str, ...] = ()  # the steps before the fix
     after: tuple[str, ...] = ()
 
 
 def hypothesis_of(draft: Finding) -> Hypothesis:
-    """Return what a rule sees by itself, as the draft of its finding says it."""
+    """Convert a rule's draft finding into a hypothesis that competes with the others."""
     sources = tuple(Source(line.file, line.line) for line in draft.evidence)
     return Hypothesis(
         Basis.RULE, draft.confidence, draft.title, draft.cause, sources=sources, fix=draft.remedy, verify=draft.verify
     )
 
 
-def investigated(
+def investigate_draft(
     incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, found: FoundSymptom | None = None
 ) -> Finding:
-    """Return a rule's draft with the explanation of its trouble; `found` is the row by which the rule knows of that."""
-    return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft), found), frame)
+    """Investigate a trouble and complete the rule's draft. `found` is the symptom that triggered the rule."""
+    return apply_explanation(incident, draft, explain(incident, trouble, hypothesis_of(draft), found), frame)
 
 
-def explained(
+def apply_explanation(
     incident: Incident, draft: Finding, explanation: Explanation, frame: FindingFrame, alike: Sequence[Explanation] = ()
 ) -> Finding:
-    """Return a rule's draft with the words of the explanation; `alike` are those of the same trouble on other nodes.
+    """Complete a rule's draft with an explanation.
 
-    The draft's cause, and its parts that are left open, give way to another cause.  Its other parts stay.
+    If the investigation chose another cause, it replaces the draft's cause and open questions; the other parts are
+    kept. `alike` holds the explanations of the same trouble on other nodes.
     """
     cause, known = explanation.cause, explanation.known
-    is_own = cause.basis is Basis.RULE
+    is_rule_cause = cause.basis is Basis.RULE
     row = known.row if known else None
     sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
     tested = (
         Tested(each.basis.value, shown_confidence(each.confidence), each.clause, _is_same(each, cause))
         for each in explanation.hypotheses
     )
-    said = [*_quotations(incident, explanation, alike)]
+    quotations = [*_quotations(incident, explanation, alike)]
     return draft._replace(
         confidence=cause.confidence,
         title=_title(draft, explanation, frame),
         cause=cause.cause,
         parts=(
-            *said,
+            *quotations,
             *(
                 part
                 for part in draft.parts
-                if is_own or cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN
+                if is_rule_cause or cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN
             ),
             *_facts(explanation),
             Part(Aspect.OPEN, _caveat(explanation)),
-            *_not_gathered(incident, explanation),
+            *_uncollected_files_note(incident, explanation),
         ),
         evidence=(
             *draft.evidence,
-            *(line for part in said for line in part.proof),
-            *(() if is_own else quotes(incident, sources)),
+            *(line for part in quotations for line in part.proof),
+            *(() if is_rule_cause else quotes(incident, sources)),
         ),
         remedy=_remedy(incident, explanation, frame, draft, alike),
-        verify=draft.verify if is_own else _verify(incident, draft, explanation),
+        verify=draft.verify if is_rule_cause else _verify(incident, draft, explanation),
         references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
         symptom=row.id if row and not row.event else draft.symptom,
         claim=draft.claim._replace(
-            depth=draft.claim.depth if is_own else Depth.CAUSE,
+            depth=draft.claim.depth if is_rule_cause else Depth.CAUSE,
             faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
             tested=tuple(each for each in tested if each.clause),
             only_quotes=_only_quotes(draft, explanation),
@@ -108,7 +109,7 @@ def explained(
 
 
 def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
-    """Say whether a deciding line is all that is known of the cause."""
+    """Say whether nothing is known about the cause except a quoted error message."""
     cause = explanation.cause
     if explanation.fault or cause.confidence == CERTAIN or cause.longer_timeout_may_help:
         return False
@@ -131,7 +132,7 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
         and explanation.trouble.agent is None
         and not explanation.trouble.failure
     ):
-        title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # the row of a daemon says what is down
+        title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # a daemon's symptom says what is down
     elif cause.longer_timeout_may_help:
         title = Phrase("{title}: {why}", title=draft.title, why=cause.clause)
     else:
@@ -140,20 +141,20 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
         is_unknown = cause.basis is Basis.RULE and cause.confidence == POSSIBLE and draft.claim.is_cause_unknown
         return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
     if not _has_speaker(headline):
-        whole = with_clue(title, headline.words)
+        full_title = with_clue(title, headline.words)
     else:
-        whole = Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
-    if len(whole) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
-        return whole
+        full_title = Phrase("{title}; {quotation}", title=title, quotation=_attributed_quote(headline))
+    if len(full_title) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
+        return full_title
     if is_address(explanation.trouble.failure) or (
         cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != CAUSE_UNKNOWN)
     ):
         return title
-    return frame.title_for(_in_passing(headline) if _has_speaker(headline) else headline.words)
+    return frame.title_for(_attributed_quote(headline) if _has_speaker(headline) else headline.words)
 
 
 def with_clue(title: str, words: str) -> Phrase:
-    """Return a title that says only that something failed, with the words of the line that shows best why."""
+    """Append the most informative log message to a title that gives no cause."""
     return Phrase("{title}; the log says: {words}", title=title, words=words)
 
 
@@ -161,15 +162,15 @@ def _has_speaker(line: ProgramMessage) -> bool:
     return bool(line.speaker) and line.origin not in (MessageOrigin.AGENT, MessageOrigin.PASTE)
 
 
-def _in_passing(line: ProgramMessage) -> Phrase:
-    """Return a clause with a line and its speaker."""
+def _attributed_quote(line: ProgramMessage) -> Phrase:
+    """Return a clause that quotes a line and names the program or log that it comes from."""
     if line.speaker.startswith("/"):
         return Phrase("{log} says: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
     return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
 
 
 def _caveat(explanation: Explanation) -> str:
-    """Return what a quotation in the title is worth."""
+    """Return a caveat that the message quoted in the title may not be the cause."""
     headline, trouble = explanation.headline, explanation.trouble
     if headline is None or not _has_speaker(headline):
         return ""
@@ -183,7 +184,7 @@ def _caveat(explanation: Explanation) -> str:
 
 
 def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[Part]:
-    """Yield what the programs said, the line that decides first, and none whose words are known by then."""
+    """Yield quotations of the programs' messages, the decisive one first, without repeats."""
     trouble, known, fault = explanation.trouble, explanation.known, explanation.fault
     message = known.said if known and known.row and not (known.row.restates or known.row.event) else None
     reason = explanation.reason if known is None or (fault and message is None) else None
@@ -193,27 +194,29 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
     }
     lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
-    lines += [*((trouble, line) for line in explanation.leads), *_on_other_nodes(explanation, alike)]
-    if reason and reason.weight is Weight.NOTHING:  # it says only that something failed, so a line with a reason leads
+    lines += [*((trouble, line) for line in explanation.leads), *_messages_from_other_nodes(explanation, alike)]
+    if reason and reason.weight is Weight.NOTHING:  # it gives no reason, so put more specific lines first
         lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].weight is not Weight.REASON)
     known_words: list[str] = []
-    for its_trouble, line in lines:
+    for line_trouble, line in lines:
         if not (known_words and is_mentioned(line.words, *known_words)):
             known_words.append(line.words)
-            yield quotation(incident, its_trouble, line, sentences.get(line))
-            if line.hint and its_trouble is trouble:
+            yield quotation(incident, line_trouble, line, sentences.get(line))
+            if line.hint and line_trouble is trouble:
                 yield Part(
                     Aspect.SAID, Phrase("Its hint: {words}.", words=line.hint), (), _speaker(trouble, line), line.hint
                 )
 
 
-def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[tuple[Trouble, ProgramMessage]]:
-    """Yield the reasons that differ from the first lead."""
+def _messages_from_other_nodes(
+    explanation: Explanation, alike: Sequence[Explanation]
+) -> Iterator[tuple[Trouble, ProgramMessage]]:
+    """Yield the best error message of each other node, if it differs from this node's messages."""
     shapes = {without_varying_numbers(line.words) for line in explanation.leads}
     for other in alike[:_MOST_NODES]:
         for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
-            is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
-            if (is_own_reason or not shapes) and without_varying_numbers(lead.words) not in shapes:
+            is_service_error = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
+            if (is_service_error or not shapes) and without_varying_numbers(lead.words) not in shapes:
                 yield other.trouble, lead
 
 
@@ -227,12 +230,12 @@ def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
     if line.words in ("inactive", "activating", "deactivating") and unit_name(trouble.agent):
         return "systemd"  # the executor gives the state of a unit as its reason
     if line.origin is MessageOrigin.AGENT and (trouble.agent or "").startswith("systemd:"):
-        return "Pacemaker"  # a unit has no agent: the executor words its exit reasons
+        return "Pacemaker"  # a unit has no agent: its exit reasons come from the executor
     return _agent_name(trouble) if line.origin is MessageOrigin.AGENT else PurePosixPath(line.speaker).name or None
 
 
 def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) -> Part:
-    """Return the part that quotes an error of which nothing shows that it belongs to the finding."""
+    """Return a part that quotes an error with no proven link to the finding."""
     if speaker:
         sentence = Phrase("This message from {writer} may also be relevant: {words}.", writer=speaker, words=words)
     else:
@@ -245,10 +248,10 @@ def _sentence(trouble: Trouble, line: ProgramMessage) -> str:
         return Phrase("The most relevant line around that time: {words}.", words=line.words)
     if line.origin is MessageOrigin.AGENT:
         return Phrase("The agent also wrote: {lines}.", lines=line.words)
-    if not line.speaker:  # a test of its configuration, or the status of its unit
+    if not line.speaker:  # output of a configuration test or of systemctl status
         return Phrase("On {node|the node}, the service reports: {words}.", node=trouble.node, words=line.words)
     node = trouble.node or Phrase("the node")
-    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=_in_passing(line))
+    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=_attributed_quote(line))
 
 
 def _agent_name(trouble: Trouble) -> str | None:
@@ -256,7 +259,7 @@ def _agent_name(trouble: Trouble) -> str | None:
 
 
 def _facts(explanation: Explanation) -> Iterator[Part]:
-    """Yield the facts that bear on the cause, and what is ruled out or still open."""
+    """Yield the facts that support the cause, and the candidate causes that are ruled out or still possible."""
     cause, fault = explanation.cause, explanation.fault
     yield from cause.parts
     yield from fault.parts if fault and fault is not cause else ()
@@ -278,20 +281,27 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
 def _remedy(
     incident: Incident, explanation: Explanation, frame: FindingFrame, draft: Finding, alike: Sequence[Explanation]
 ) -> tuple[str, ...]:
-    """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
+    """Return the remedy.
+
+    The fix for a confirmed fault replaces the diagnostic steps, except those of a known symptom.
+    """
     trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
-    advice, own = _advice(explanation), draft.remedy
+    advice, rule_steps = _advice(explanation), draft.remedy
     if fault and fault.fix and (fault is explanation.cause or known is None):
-        is_cure = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
-        return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
-    steps = (*frame.before, *known.fix, *(own if known.longer_timeout_may_help else frame.after)) if known else own
-    spoken = headline or (known.said if known and known.row and not known.row.restates else None)
-    is_read = has_log(incident, trouble.node, trouble.time_us) or (
-        spoken
-        and (spoken.origin is MessageOrigin.SERVICE or (spoken.source and spoken.source.file in incident.gathered))
+        changes_something = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
+        return *frame.before, *(() if changes_something else advice), *fault.fix, *frame.after
+    steps = (
+        (*frame.before, *known.fix, *(rule_steps if known.longer_timeout_may_help else frame.after))
+        if known
+        else rule_steps
     )
-    if trouble.resource and is_read:
-        steps = _without(agent_log(incident, trouble.resource), steps)
+    message = headline or (known.said if known and known.row and not known.row.restates else None)
+    is_log_available = has_log(incident, trouble.node, trouble.time_us) or (
+        message
+        and (message.origin is MessageOrigin.SERVICE or (message.source and message.source.file in incident.gathered))
+    )
+    if trouble.resource and is_log_available:
+        steps = _without_log_search(agent_log(incident, trouble.resource), steps)
     first = (*advice, *(fault.fix if fault else ()))
     reason = headline or explanation.reason
     if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.weight is Weight.REASON:
@@ -306,7 +316,7 @@ def _remedy(
         ):
             steps = *frame.before, *frame.after
         if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
-            first = first or _about(incident, trouble, reason, alike)
+            first = first or _correction_steps(incident, trouble, reason, alike)
     # The steps after a failed stop protect the data, and stay first.
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
@@ -314,7 +324,7 @@ def _remedy(
 
 
 def _advice(explanation: Explanation) -> tuple[str, ...]:
-    """Return the step that quotes what the program advises, unless a row has a remedy for its message."""
+    """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
     known, trouble = explanation.known, explanation.trouble
     if trouble.failure is None or (known and known.row and not known.row.restates):
         return ()
@@ -331,34 +341,34 @@ def _advice(explanation: Explanation) -> tuple[str, ...]:
     return ()
 
 
-def _about(
+def _correction_steps(
     incident: Incident, trouble: Trouble, reason: ProgramMessage, alike: Sequence[Explanation]
 ) -> tuple[str, ...]:
-    """Return the step for a reason of which the files show no more."""
-    files = [file.path for file in _own_files(incident, trouble)]
+    """Return the step for an error message about which the files reveal nothing more."""
+    files = [file.path for file in _service_config_files(incident, trouble)]
     nodes = listed(each.trouble.node for each in alike if each.trouble.node)
     return (correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
 
 
-def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
-    """Return the first configuration files that have the name of the service, or to which a parameter leads."""
+def _service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
+    """Return the first few configuration files that are named after the service or referenced by its parameters."""
     files = config_files(incident, trouble.node or "").values()
     paths = [value for value in (parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"]
-    own = (
+    matching = (
         file
         for file in files
         if is_below(file.path, *paths)
         or any(matches_program_name(part, trouble.speakers) for part in file.path.split("/"))
     )
-    return [file for file in own if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
+    return [file for file in matching if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
 
 
-def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part]:
-    """Yield which files might have told a cause that is open."""
+def _uncollected_files_note(incident: Incident, explanation: Explanation) -> Iterator[Part]:
+    """Yield a note about protected files that were not collected and might reveal the cause."""
     trouble = explanation.trouble
     if explanation.fault or explanation.cause.confidence == CERTAIN or not trouble.lasts or not trouble.node:
         return
-    files = _own_files(incident, trouble, only_protected=True)
+    files = _service_config_files(incident, trouble, only_protected=True)
     if files:
         sentence = Phrase(
             "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
@@ -367,16 +377,16 @@ def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part
         yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
 
 
-def _without(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the steps without the one that searches the cluster's log: the files have that log, or the reason."""
-    place = steps.index(search) if search in steps else 0
-    if not place or any(isinstance(step, Command) for step in (steps[place - 1], *steps[place + 1 : place + 2])):
+def _without_log_search(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Remove a log search command and its introductory sentence, unless that sentence introduces other commands too."""
+    index = steps.index(search) if search in steps else 0
+    if not index or any(isinstance(step, Command) for step in (steps[index - 1], *steps[index + 1 : index + 2])):
         return steps
-    return *steps[: place - 1], *steps[place + 1 :]
+    return *steps[: index - 1], *steps[index + 1 :]
 
 
 def _verify(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:
-    """Return how to see that the fix of a cause worked."""
+    """Return the steps that verify the fix."""
     if explanation.trouble.kind is TroubleKind.MESSAGE:
         return draft.verify
     then = (watch(incident),) if explanation.trouble.failure else draft.verify

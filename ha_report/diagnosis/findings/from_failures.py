@@ -1,4 +1,4 @@
-"""Builds the findings on failed operations: groups them by their explanation, and adds proof and consequences."""
+"""Builds findings for failed operations: groups the failures by cause, and adds evidence and consequences."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from functools import partial
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
-from ha_report.diagnosis.findings.equal_failures import cause_of, first_and_latest
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, explained, hypothesis_of
-from ha_report.diagnosis.impact.from_facts import explaining
+from ha_report.diagnosis.findings.equal_failures import cause_key, first_and_latest
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, apply_explanation, hypothesis_of
+from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation
@@ -39,16 +39,16 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
-_MOST_EVIDENCE = 12
+_MAX_EVIDENCE_LINES = 12
 _AGENT_LINES = 3  # quoted for each failure
 
 
 def related_failures(
     incident: Incident, is_relevant: Callable[[Failure], bool], *, whole: bool = False
 ) -> Iterator[list[Failure]]:
-    """Yield groups of the relevant failures: those of the same resource and operation, on all nodes.
+    """Yield the relevant failures, grouped by resource and operation across all nodes.
 
-    With `whole`, a group has all operations of a resource.
+    A long pause starts a new group. With `whole`, a group covers all operations of a resource.
     """
     groups: dict[tuple[str, str], list[list[Failure]]] = {}
     for failure in failures(incident):
@@ -75,43 +75,47 @@ def findings_on(
     conclude: partial[Finding],
     following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
 ) -> Iterator[Finding]:
-    """Yield a finding for each explanation among the failures.
+    """Yield one finding for each distinct cause of the failures.
 
-    `conclude` says what the rule sees in failures with the same explanation, and `following` which others followed from them.
+    `conclude` builds the rule's conclusion for a group of failures. `following` returns the failures that the group
+    caused.
     """
-    if first := _first_of_equal(incident, failures, conclude, following):
-        yield _draft(incident, failures, _as_before(incident, failures, first), following(failures))
+    if first := _reusable_finding(incident, failures, conclude, following):
+        yield _draft(incident, failures, _repeat_finding(incident, failures, first), following(failures))
     else:
-        yield from _explained(incident, failures, conclude, following)
+        yield from _investigate_failures(incident, failures, conclude, following)
 
 
-def _first_of_equal(
+def _reusable_finding(
     incident: Incident,
     failures: list[Failure],
     conclude: partial[Finding],
     following: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Finding | None:
-    """Return the finding on the first of many equal failures, if these lie in between and the latest has the same cause."""
+    """Return the finding for the first failure of a long series, if it can be reused for `failures`.
+
+    It can if they are in the middle of the series, and the first and the latest failure have the same cause.
+    """
     ends_of = first_and_latest(incident)
     if not all(failure in ends_of for failure in failures):
         return None
     ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[each] for each in failures), strict=True))
-    cache, key = _findings_on_ends(incident), (conclude.func, *conclude.keywords.items(), ends)
+    cache, key = _series_findings_cache(incident), (conclude.func, *conclude.keywords.items(), ends)
     if key not in cache:
-        cache[key] = [each for end in ends for each in _explained(incident, [*end], conclude, following)]
+        cache[key] = [each for end in ends for each in _investigate_failures(incident, [*end], conclude, following)]
     findings = cache[key]
-    have_one_cause = len({(each.confidence, cause_of(each)) for each in findings}) == 1
+    have_one_cause = len({(each.confidence, cause_key(each)) for each in findings}) == 1
     return findings[0] if have_one_cause and len(findings) == len(ends) else None
 
 
 @per_incident
-def _findings_on_ends(_incident: Incident) -> dict[Hashable, list[Finding]]:
-    """Return where the findings of each rule on the first and the latest of equal failures are kept."""
+def _series_findings_cache(_incident: Incident) -> dict[Hashable, list[Finding]]:
+    """Return the cache of each rule's findings for the first and the latest failure of a series."""
     return {}
 
 
-def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> Finding:
-    """Return the claim on failures that were only compared.  It has no words of the first, but counts as a recurrence."""
+def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding) -> Finding:
+    """Return a finding that marks `failures` as repeats of `first`, without investigating them."""
     time_us = microseconds(first.time) if first.time else None
     clause = Phrase(
         "its result and messages are the same as at {time}",
@@ -123,14 +127,14 @@ def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> F
         severity=first.severity,
         confidence=first.confidence,
         title=failure_title(failures, clause),
-        remedy=_still_needed(incident, failures, clean_up(incident, failures)),
+        remedy=_still_needed(incident, failures, cleanup_steps(incident, failures)),
         symptom=first.symptom,
         claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(incident, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
     )
 
 
-def _explained(
+def _investigate_failures(
     incident: Incident,
     failures: list[Failure],
     conclude: Callable[[list[Failure]], Finding],
@@ -140,53 +144,58 @@ def _explained(
     explanations = [
         explain(incident, from_failures.trouble_of_failure(incident, each), hypothesis_of(draft)) for each in failures
     ]
-    for alike in _grouped(explanations):
-        members = {each.trouble.failure for each in alike}
-        same = [failure for failure in failures if failure in members]
-        own = draft if same == failures else _draft(incident, same, conclude(same), following(same))
+    for group in _group_by_cause(explanations):
+        members = {each.trouble.failure for each in group}
+        group_failures = [failure for failure in failures if failure in members]
+        group_draft = (
+            draft
+            if group_failures == failures
+            else _draft(incident, group_failures, conclude(group_failures), following(group_failures))
+        )
         best = min(
-            alike,
+            group,
             key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, rank_of(each.cause.confidence)),
         )
         if len(failures) > 1:
-            nodes = listed(failure.node or Phrase("the node") for failure in same)
-            best = explain(incident, best.trouble, hypothesis_of(own), nodes=nodes)
-        finding = explained(incident, own, best, _frame(incident, same, best), alike)
-        waiting = (node for each in (best.known, best.fault) if each for node in each.also_on)
-        yield _with_aftermath(incident, same, finding, tuple(waiting))
+            nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
+            best = explain(incident, best.trouble, hypothesis_of(group_draft), nodes=nodes)
+        finding = apply_explanation(incident, group_draft, best, _frame(incident, group_failures, best), group)
+        other_faulty_nodes = (node for each in (best.known, best.fault) if each for node in each.also_on)
+        yield _with_consequences(incident, group_failures, finding, tuple(other_faulty_nodes))
 
 
-def finding_from(incident: Incident, failures: list[Failure], why: Finding) -> Finding:
-    """Return the finding on failures that a state of the cluster explains, whatever their agents said."""
-    return _with_aftermath(incident, failures, _draft(incident, failures, why), ())
+def finding_from(incident: Incident, failures: list[Failure], conclusion: Finding) -> Finding:
+    """Build the finding for failures that the cluster's state explains, regardless of the agents' messages."""
+    return _with_consequences(incident, failures, _draft(incident, failures, conclusion), ())
 
 
-def _grouped(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
-    """Return the explanations in groups of equal ones: two nodes can fail for two reasons."""
+def _group_by_cause(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
+    """Group the explanations by cause, since two nodes can fail for different reasons."""
     groups: list[list[Explanation]] = []
     for each in sorted(explanations, key=lambda each: each.known is None):
-        if group := next((group for group in groups if all(_is_alike(each, other) for other in group)), None):
+        if group := next((group for group in groups if all(_have_same_cause(each, other) for other in group)), None):
             group.append(each)
         else:
             groups.append([each])
     return groups
 
 
-def _is_alike(one: Explanation, other: Explanation) -> bool:
-    """Say whether two failures have the same cause; one whose message no row knows joins any with its return code.
+def _have_same_cause(first: Explanation, second: Explanation) -> bool:
+    """Say whether two failures have the same cause.
 
-    A unit fails with the same code for any reason, so for one only the explanation counts.
+    A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
+    the same code, so units are compared by their explanations.
     """
-    is_unit = unit_name(one.trouble.agent) is not None and one.trouble.node != other.trouble.node
-    proved = [each.cause.basis is Basis.FAULT and each.cause.confidence == CERTAIN for each in (one, other)]
-    if all(proved) or (is_unit and all(each.cause.basis is Basis.FAULT for each in (one, other))):
-        return one.cause.key == other.cause.key
-    if is_unit and (any(proved) or _has_cause(one) != _has_cause(other)):
-        return one.trouble.node in other.cause.also_on or other.trouble.node in one.cause.also_on
-    if one.known and other.known:
-        return one.known.key == other.known.key
-    have_no_reason = not (one.known or other.known or one.reason or other.reason)
-    return have_no_reason or one.trouble.rc == other.trouble.rc
+    is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
+    proved = [each.cause.basis is Basis.FAULT and each.cause.confidence == CERTAIN for each in (first, second)]
+    if all(proved) or (is_unit and all(each.cause.basis is Basis.FAULT for each in (first, second))):
+        return first.cause.key == second.cause.key
+    if is_unit and (any(proved) or _has_cause(first) != _has_cause(second)):
+        return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
+    if first.known and second.known:
+        return first.known.key == second.known.key
+    have_no_reason = not (first.known or second.known or first.reason or second.reason)
+    return have_no_reason or first.trouble.rc == second.trouble.rc
 
 
 def _has_cause(explanation: Explanation) -> bool:
@@ -197,17 +206,17 @@ def _has_cause(explanation: Explanation) -> bool:
 def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> FindingFrame:
     def title_for(clause: str) -> str:
         title = failure_title(failures, clause)
-        of_device = Phrase("The fence device {title}", title=title)
-        return of_device if failures[0].is_fence_device and len(of_device) <= LONGEST_HEADLINE else title
+        device_title = Phrase("The fence device {title}", title=title)
+        return device_title if failures[0].is_fence_device and len(device_title) <= LONGEST_HEADLINE else title
 
     is_fault = explanation.fault is not None and (explanation.known is None or explanation.fault is explanation.cause)
-    before = possibly_running(incident, failures) if is_fault and failures[0].operation == "stop" else ()
-    for_data = steps_for_data(incident, failures[0]) if is_fault else ()
-    return FindingFrame(title_for, before, (*for_data, *clean_up(incident, failures)))
+    before = still_running_warning(incident, failures) if is_fault and failures[0].operation == "stop" else ()
+    data_steps = steps_for_data(incident, failures[0]) if is_fault else ()
+    return FindingFrame(title_for, before, (*data_steps, *cleanup_steps(incident, failures)))
 
 
-def possibly_running(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
-    """Return the warning that the resource may still be running, after failures that leave this open."""
+def still_running_warning(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
+    """Return a warning if the failures may have left the resource running."""
     unsettled = [failure for failure in failures if may_still_run(incident, failure)]
     if not unsettled or failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
         return ()
@@ -215,29 +224,33 @@ def possibly_running(incident: Incident, failures: list[Failure]) -> tuple[str, 
     return (Phrase("{resource} may still be running{where}. Do not start it anywhere by hand.", **words),)
 
 
-def _draft(incident: Incident, failures: list[Failure], why: Finding, also: Iterable[Failure] = ()) -> Finding:
-    """Return what a rule sees in failures, with their subject, time and lines."""
+def _draft(
+    incident: Incident, failures: list[Failure], conclusion: Finding, consequences: Iterable[Failure] = ()
+) -> Finding:
+    """Add the resource, node, time and log lines of the failures to a rule's conclusion."""
     lines = [line for failure in failures for line in _proof(incident, failure)]
-    lines += [line for failure in also for line in result_lines(incident, failure)]
-    return explaining(why, (failed_facts(incident).get(failure) for failure in failures))._replace(
+    lines += [line for failure in consequences for line in result_lines(incident, failure)]
+    return with_explained_facts(conclusion, (failed_facts(incident).get(failure) for failure in failures))._replace(
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
-        evidence=(*lines, *why.evidence),
-        verify=why.verify or (watch(incident),),
+        evidence=(*lines, *conclusion.evidence),
+        verify=conclusion.verify or (watch(incident),),
     )
 
 
-def _with_aftermath(incident: Incident, failures: list[Failure], finding: Finding, also_on: Iterable[str]) -> Finding:
-    """Return a finding as it stands after its failures; their cause also waits on the nodes `also_on`."""
+def _with_consequences(
+    incident: Incident, failures: list[Failure], finding: Finding, also_on: Iterable[str]
+) -> Finding:
+    """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
     is_superseded = last_time is not None and is_history(incident, first.resource, microseconds(last_time))
     steps = () if is_superseded else workaround(incident, first, tuple(also_on))
     limits = () if is_superseded else failover_limits(incident, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     return finding._replace(
-        title=finding.title + _and_fenced(incident, failures),
-        evidence=joined(finding.evidence),
+        title=finding.title + _fencing_suffix(incident, failures),
+        evidence=merge_evidence(finding.evidence),
         remedy=(*_still_needed(incident, failures, finding.remedy), *steps),
         workaround=steps,
         parts=(*finding.parts, *unknown, *limits),
@@ -246,7 +259,7 @@ def _with_aftermath(incident: Incident, failures: list[Failure], finding: Findin
 
 
 def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the steps, as far as the resource and the record of its failures still exist."""
+    """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
     if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
         return (
             Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
@@ -254,7 +267,7 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
     restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
     is_repaired = failures[0].operation == "start" and whereabouts(incident, failures[0].resource).runs
-    if is_repaired and restarted and untried and not cleanups(incident, failures):
+    if is_repaired and restarted and untried and not cleanup_commands(incident, failures):
         step = Phrase(
             "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",
             resource=failures[0].resource,
@@ -262,14 +275,17 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
             others=listed(sorted(untried)),
         )
         return (step,)
-    needless = () if cleanups(incident, failures) else (CLEAN_UP, cleanup(incident, failures[0].resource, None))
+    needless = () if cleanup_commands(incident, failures) else (CLEAN_UP, cleanup(incident, failures[0].resource, None))
     return tuple(step for step in steps if step not in needless)
 
 
-def _and_fenced(incident: Incident, failures: list[Failure]) -> str:
-    """Return the end of a title for on-fail=fence; after a failed stop or demote only if no fact tells the fencing."""
-    is_told = bool(facts_of(incident, FactKind.FENCING_REQUESTED))
-    unusual = (failure for failure in failures if not (is_told and failure.operation in ("stop", "demote")))
+def _fencing_suffix(incident: Incident, failures: list[Failure]) -> str:
+    """Return a title suffix that names the nodes to be fenced because of the failures.
+
+    Fencing is expected after a failed stop or demote, so it is mentioned only if no fact reports a fencing request.
+    """
+    has_fencing_fact = bool(facts_of(incident, FactKind.FENCING_REQUESTED))
+    unusual = (failure for failure in failures if not (has_fencing_fact and failure.operation in ("stop", "demote")))
     nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(incident, failure)]
     return Phrase("; {nodes} had to be fenced", nodes=listed(nodes)) if nodes else ""
 
@@ -280,17 +296,17 @@ def _proof(incident: Incident, failure: Failure) -> Iterator[Evidence]:
     yield from result_lines(incident, failure)
 
 
-def joined(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
-    """Return the lines of all parts, each once, up to a limit."""
-    return tuple(dict.fromkeys(line for part in parts for line in part))[:_MOST_EVIDENCE]
+def merge_evidence(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
+    """Concatenate evidence, without duplicates and up to a limit."""
+    return tuple(dict.fromkeys(line for part in parts for line in part))[:_MAX_EVIDENCE_LINES]
 
 
-def clean_up(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
-    """Return the last steps of a remedy."""
-    return CLEAN_UP, *cleanups(incident, failures)
+def cleanup_steps(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
+    """Return the clean-up sentence and commands that end a remedy."""
+    return CLEAN_UP, *cleanup_commands(incident, failures)
 
 
-def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
-    """Return the clean-up commands for `failures`, each once; what was cleaned up or deleted since needs none."""
-    listed_still = (failure for failure in failures if not is_cleaned_up(incident, failure))
-    return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in listed_still))
+def cleanup_commands(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
+    """Return the distinct clean-up commands for the failures that the cluster still records."""
+    recorded = (failure for failure in failures if not is_cleaned_up(incident, failure))
+    return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in recorded))

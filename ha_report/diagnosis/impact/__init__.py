@@ -1,1 +1,1 @@
-"""What followed from a failure or a lost node, in words: bans, fencing, what stopped with it, and where it runs now."""
+"""Describes the consequences of a failure or a lost node: bans, fencing, stopped resources and failovers."""

@@ -1,4 +1,4 @@
-"""The impact of a finding: what followed from the facts that its claim explains, and what still holds."""
+"""Derives a finding's impact from the facts that it explains: their consequences, and what is still in effect."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -18,13 +18,13 @@ from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import Statement, alike, began, ended, recurred, told, told_time
 from ha_report.incident.wording.times import clock_of
 
-_QUOTED = 2  # lines for each sentence
-_ENDS_MATTER = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN)
-_OF_FENCING = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
+_MAX_QUOTED = 2  # lines for each sentence
+_KINDS_WITH_NOTABLE_END = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN)
+_FENCING_KINDS = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
 
 
-def explaining(finding: Finding, facts: Iterable[Fact | None]) -> Finding:
-    """Return a finding that also explains `facts`.  The engine tells what followed from them as its impact."""
+def with_explained_facts(finding: Finding, facts: Iterable[Fact | None]) -> Finding:
+    """Add `facts` to those that a finding explains. Their consequences are later reported as its impact."""
     ids = dict.fromkeys((*finding.claim.facts, *(fact.id for fact in facts if fact)))
     return finding._replace(claim=finding.claim._replace(facts=tuple(ids)))
 
@@ -35,7 +35,7 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
         return finding
     causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
     parts = (
-        Part(Aspect.IMPACT, each.sentence, quotes(incident, each.sources[:_QUOTED]), facts=each.facts)
+        Part(Aspect.IMPACT, each.sentence, quotes(incident, each.sources[:_MAX_QUOTED]), facts=each.facts)
         for each in _statements(incident, causes)
     )
     known = {part.sentence for part in finding.parts}
@@ -43,7 +43,7 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
 
 
 def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
-    """Yield how often it happened, what followed and ended in order of time, and what holds when the files end."""
+    """Yield statements about recurrences, then past consequences in chronological order, then the final state."""
     subjects = dict.fromkeys(fact.resource for fact in causes if fact.resource)
     effects = _latest(
         fact
@@ -51,30 +51,30 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
         if fact.resource is None or fact.resource in subjects or is_user_service(incident, fact.resource)
     )
     clock = clock_of(incident)
-    yield from (recurred(same, clock) for same in _repeated(causes))
-    present = _present(incident, causes, effects)
+    yield from (recurred(group, clock) for group in _repeated(causes))
+    present = _current_facts(incident, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
     }
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
-    past = _past(effects, {fact.id for fact in causes})
-    yield from _in_order_of_time(incident, [*past, *recoveries], _over(incident, effects))
+    past = _past_effects(effects, {fact.id for fact in causes})
+    yield from _in_order_of_time(incident, [*past, *recoveries], _notable_ends(incident, effects))
     yield from told(incident, (fact for fact in present if fact not in recoveries), clock)
 
 
 def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[Fact]) -> Iterator[Statement]:
-    """Yield that some facts began and that others ended, those without a time last."""
+    """Yield chronological statements that the facts `begun` began and the facts `over` ended; undated ones come last."""
     clock = clock_of(incident)
     timed: list[tuple[int | None, Statement | None]] = [
-        *((told_time(same[0]).time_us, began(incident, same, clock)) for same in alike(begun)),
-        *((same[0].end.time_us, ended(same, clock)) for same in alike(over, by_end=True) if same[0].end),
+        *((told_time(group[0]).time_us, began(incident, group, clock)) for group in alike(begun)),
+        *((group[0].end.time_us, ended(group, clock)) for group in alike(over, by_end=True) if group[0].end),
     ]
     timed.sort(key=lambda each: each[0] or END_OF_TIME)
     yield from (statement for _, statement in timed if statement)
 
 
-def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:
-    """Return what holds at the end, outages first; if something is down, also which other nodes cannot run it."""
+def _current_facts(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:
+    """Return the facts still in effect, outages first. If a resource is down, include the unavailable nodes."""
     present = [_with_possible_nodes(incident, fact) for fact in effects if fact.lasts]
     for name in dict.fromkeys(fact.resource for fact in causes if fact.resource):
         present += _state_of(incident, name, effects)
@@ -87,7 +87,7 @@ def _present(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]
 
 
 def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
-    """Return an unseen resource with the nodes on which it ran, and is not known to have stopped."""
+    """Add to an UNSEEN fact the nodes on which the resource may still be running."""
     if fact.kind is not FactKind.UNSEEN or fact.resource is None:
         return fact
     last = history_of(incident).last(fact.resource)
@@ -96,32 +96,32 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
 
 
 def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
-    """Yield the facts of each thing that happened more than once on a node, or again after a long time."""
-    for same in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
-        places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in same}
-        times = [fact.time_us for fact in same if fact.time_us]
+    """Yield groups of facts that recurred, on the same node or after a long interval."""
+    for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
+        places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in group}
+        times = [fact.time_us for fact in group if fact.time_us]
         is_spread = bool(times) and max(times) - min(times) > FLAPPING
-        if is_spread or sum(fact.occurrences for fact in same) > len(places):
-            yield same
+        if is_spread or sum(fact.occurrences for fact in group) > len(places):
+            yield group
 
 
 def _latest(facts: Iterable[Fact]) -> list[Fact]:
-    """Return the latest fact on each matter: a move replaces its outage, and the result of a fencing its request."""
+    """Keep the latest fact for each subject: a move replaces the outage, and a fencing result replaces the request."""
     ordered = sorted(facts, key=lambda fact: (fact.lasts, told_time(fact).time_us or 0, fact.kind in TRANSFERS))
-    latest = {_matter(fact): fact for fact in ordered}
-    return [fact for fact in ordered if latest[_matter(fact)] is fact]
+    latest = {_subject_key(fact): fact for fact in ordered}
+    return [fact for fact in ordered if latest[_subject_key(fact)] is fact]
 
 
-def _matter(fact: Fact) -> tuple[object, ...]:
+def _subject_key(fact: Fact) -> tuple[object, ...]:
     if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, *TRANSFERS):
         return FactKind.DOWN, fact.resource
-    if fact.kind in _OF_FENCING:
+    if fact.kind in _FENCING_KINDS:
         return FactKind.FENCED, fact.node
     return fact.kind, fact.resource, fact.node, fact.others
 
 
-def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
-    """Yield the effects that are over.  The title tells the causes, and a fencing that its node went down."""
+def _past_effects(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
+    """Yield the effects that are over, except causes (they are in the title), absences, bans and holds."""
     for fact in effects:
         if (
             not fact.lasts
@@ -131,19 +131,19 @@ def _past(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
             yield fact
 
 
-def _over(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]:
-    """Yield the effects whose end is news.  That a ban ends when its node restarts is not."""
+def _notable_ends(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]:
+    """Yield the effects whose end is worth reporting. A ban that ends because its node restarted is not."""
     restarted = {fact.node for fact in effects if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
     for fact in effects:
         is_lifted = fact.kind is FactKind.BANNED and not fact.lasts and fact.node not in restarted
-        if is_lifted or (fact.kind in _ENDS_MATTER and is_recovery(incident, fact)):
+        if is_lifted or (fact.kind in _KINDS_WITH_NOTABLE_END and is_recovery(incident, fact)):
             yield fact
 
 
 def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
     """Yield where a resource runs at the end, unless its last move says so, and what keeps the cluster from acting on it."""
     arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
-    lasting = _lasting(incident, resource)
+    lasting = _ongoing_facts(incident, resource)
     replicas = {row.node for row in states_of(incident, resource) if row.role in UNPROMOTED}
     is_promoted = any(fact.kind is FactKind.PROMOTED for fact in lasting)
     for fact in lasting:
@@ -156,7 +156,7 @@ def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Ite
 
 
 @per_incident
-def _lasting(incident: Incident, resource: str) -> list[Fact]:
+def _ongoing_facts(incident: Incident, resource: str) -> list[Fact]:
     return [
         fact for fact in of_resource(incident, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD) if fact.lasts
     ]

@@ -1,4 +1,4 @@
-"""Fits the steps of a finding to the present: none at a price if its trouble is over, else which of them restore a service."""
+"""Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.claims.subjects import affected_nodes, affected_resources
@@ -15,24 +15,24 @@ _RESTARTS = when_used(r" (?:--)?restart\b")
 
 
 def as_of_now(finding: Finding) -> Finding:
-    """Return a finding as it holds when the files end."""
+    """If the trouble is over, say so in the title and drop the disruptive steps."""
     end_us = finding.claim.over_us
     if end_us is None:
         return finding
-    steps = _harmless(finding.remedy)
-    lead = Phrase("This is over, so nothing has to be restored. The next steps only help to prevent a repeat.")
+    steps = _harmless_steps(finding.remedy)
+    introduction = Phrase("This is over, so nothing has to be restored. The next steps only help to prevent a repeat.")
     return finding._replace(
         title=finding.title + Phrase("; over by {time}", time=format_time(end_us)),
-        remedy=(lead, *steps) if steps else (),
+        remedy=(introduction, *steps) if steps else (),
         claim=finding.claim._replace(over_us=end_us),
     )
 
 
-def _harmless(steps: tuple[str, ...]) -> tuple[str, ...]:
+def _harmless_steps(steps: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps before the first drastic one: those after it rely on it."""
-    for place, step in enumerate(steps):
+    for index, step in enumerate(steps):
         if isinstance(step, Command) and _is_drastic(step):
-            return steps[: max((n for n in range(place) if not isinstance(steps[n], Command)), default=0)]
+            return steps[: max((n for n in range(index) if not isinstance(steps[n], Command)), default=0)]
     return steps
 
 
@@ -42,7 +42,7 @@ def _is_drastic(command: Command) -> bool:
 
 
 def with_restoring_steps(incident: Incident, finding: Finding) -> Finding:
-    """Return a finding with the lines of its remedy that restore; it has none unless something that it concerns is down."""
+    """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
     if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.remedy:
         return finding
     is_impaired = not affected_resources(incident, finding).isdisjoint(impaired_resources(incident))

@@ -20,7 +20,7 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 _PASSIVE = ("standby", "maintenance")
-_DATA = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
+_DATA_AGENTS = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
     re.IGNORECASE,
 )
@@ -41,25 +41,25 @@ def failover_limits(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield what keeps a failed resource off the other nodes."""
     if failure.rc == OcfRc.NOT_CONFIGURED:
         yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
-    yield from (Part(Aspect.MEANING, sentence) for sentence in without_spare(incident, failure))
-    if found := obstacles(incident).get(failure.resource):
-        for reason in why_no_failover(found):
-            yield Part(Aspect.MEANING, reason.text + ".", quotes(incident, found.sources([reason])))
+    yield from (Part(Aspect.MEANING, sentence) for sentence in no_spare_warning(incident, failure))
+    if blocking := obstacles(incident).get(failure.resource):
+        for reason in why_no_failover(blocking):
+            yield Part(Aspect.MEANING, reason.text + ".", quotes(incident, blocking.sources([reason])))
 
 
 def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
-    """Return how to let a resource that runs nowhere use a node without the fault: end its standby, or its ban."""
+    """Return steps to start a stopped resource on a healthy node, by ending that node's standby or ban."""
     is_stopped = whereabouts(incident, failure.resource).nowhere and failure.operation not in ("demote", "promote")
     usable = [node for node in incident.nodes if is_stopped and node.name not in faulty_nodes]
     standby = [node.name for node in usable if (node.state or "").lower().startswith("standby")]
-    found = obstacles(incident).get(failure.resource)
-    reasons = why_no_failover(found) if found else ()
+    blocking = obstacles(incident).get(failure.resource)
+    reasons = why_no_failover(blocking) if blocking else ()
     bans = [each for each in reasons if each.kind == "left-by-move" and each.node not in faulty_nodes]
     return tuple(end_of_standby(incident, failure, standby)) or tuple(end_of_ban(incident, failure, bans))
 
 
-def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
-    """Yield that a resource runs, but has no other node to move to until its failed start is fixed.
+def no_spare_warning(incident: Incident, failure: Failure) -> Iterator[str]:
+    """Yield a warning if a running resource has no node to fail over to until its failed start is fixed.
 
     A failed start bans a resource from a node until a clean-up, unless start-failure-is-fatal is off (Pacemaker Explained).
     """
@@ -69,7 +69,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(incident, failure):
         return
     spares = (failures_at(incident, name, node) for node in active_nodes(incident) if node not in running)
-    have_failed = all(any(other.operation == "start" for other in there) for there in spares)
+    have_failed = all(any(other.operation == "start" for other in node_failures) for node_failures in spares)
     if len(incident.nodes) > 1 and failure.node not in running and have_failed:
         yield Phrase("No other node can take it over until the failure is fixed.")
 
@@ -106,15 +106,19 @@ def end_of_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iter
 
 
 def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
-    """Say whether nothing speaks against a start of a failed resource on another node."""
+    """Say whether a failed resource has no known obstacle to starting on another node."""
     has_failed = failures_at(incident, failure.resource, node)
     is_fatal = failure.rc == OcfRc.NOT_CONFIGURED  # which counts for all nodes
     return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(incident, failure.resource, node)))
 
 
 def _if_intact(failure: Failure) -> str:
-    """Return the condition for what is or may be storage or a database: what is wrong with its data goes with it to other nodes."""
-    return Phrase(" and the data is intact") if failure.agent_type is None or _DATA.search(failure.agent_type) else ""
+    """Return a caveat for resources that may hold data, since damaged data follows them to other nodes."""
+    return (
+        Phrase(" and the data is intact")
+        if failure.agent_type is None or _DATA_AGENTS.search(failure.agent_type)
+        else ""
+    )
 
 
 def _is_on_fail(incident: Incident, name: str) -> bool:

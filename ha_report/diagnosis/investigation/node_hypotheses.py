@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.advice.absent_nodes import find_out, look_at_stall
+from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, stall_steps
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.incident.event_lookups import logged_during, quotes
@@ -73,7 +73,10 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
         yield _of_stall(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
     reports = logged_during(incident, node, trouble.period, "connection-lost")
     if report := next((event for event in reports if "cluster layer" in event.text), None):
-        clause, fix = Phrase("corosync exited while the machine was up"), tuple(find_out(incident, node, noticed_us))
+        clause, fix = (
+            Phrase("corosync exited while the machine was up"),
+            tuple(previous_boot_steps(incident, node, noticed_us)),
+        )
         yield Hypothesis(Basis.FAULT, CAUSE_UNKNOWN, clause, sources=lines(report), fix=fix, thing="corosync")
 
 
@@ -85,7 +88,7 @@ def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypo
         cause,
         parts=deciding_timeout(incident, stall.node),
         sources=lines(stall.event),
-        fix=tuple(look_at_stall(incident, stall.node, stall.seconds)),
+        fix=tuple(stall_steps(incident, stall.node, stall.seconds)),
         thing=f"stall of {stall.node}",
     )
 

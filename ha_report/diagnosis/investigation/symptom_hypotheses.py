@@ -4,9 +4,9 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 
-from ha_report.diagnosis.advice.command_type import filled_in, real
+from ha_report.diagnosis.advice.command_type import concrete_values, filled_in
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.error_classes import values_of
 from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
@@ -71,7 +71,7 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
         sources=tuple(user.source for user in users),
         fix=_after_reboot(inquiry, row) or _remedy(inquiry, (*checks, *row.remedy)),
-        verify=tuple(lines_of(incident, row.verify, inquiry.named)),
+        verify=tuple(expand_steps(incident, row.verify, inquiry.named)),
         row=row,
         key=(row.id, sentence(row.title, found.groups)),
         also_on=tuple(cluster_nodes(incident)) if is_shared else (),
@@ -182,7 +182,7 @@ def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
     if users := _users(incident, trouble, row, names):
         names["users"] = Phrase(" by {processes}", processes=named(users))
-    subject = filled_in(row.subject, real(names))
+    subject = filled_in(row.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 
 
@@ -236,7 +236,7 @@ def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
         steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
     if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
         steps = [*_without(steps, _reads_system_log)]
-    return tuple(lines_of(incident, steps, inquiry.named))
+    return tuple(expand_steps(incident, steps, inquiry.named))
 
 
 def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:

@@ -1,1 +1,1 @@
-"""Follows the scheduler's reasons to what set them; `show`, `why` and `audit` share this chain."""
+"""Traces the scheduler's reasons back to their origins. `show`, `why` and `audit` all use these chains."""

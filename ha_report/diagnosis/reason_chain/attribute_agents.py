@@ -1,4 +1,4 @@
-"""The agents that set node attributes, and what their values say of a node.
+"""Finds the agents that set node attributes, and interprets the attributes' values.
 
 Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, and ethmonitor of resource-agents.
 """
@@ -15,7 +15,7 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 _PING = ("ping", "pingd")
-OF_CONNECTIVITY = (*_PING, "ethmonitor", "ifspeed")
+CONNECTIVITY_AGENTS = (*_PING, "ethmonitor", "ifspeed")
 _DEFAULT_NAMES = {
     "ping": "pingd",
     "pingd": "pingd",
@@ -42,23 +42,23 @@ def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource
 
 
 def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reason) -> Reason:
-    """Return what an agent found on a node when it gave an attribute its value."""
+    """Return the condition on the node that made an agent set an attribute to its value."""
     agent, (file, line) = agent_type(setter.agent), setter.source
     text = Phrase("{resource} ({agent}) sets {name}", resource=setter.id, agent=agent, name=attribute.name)
     step = Phrase("Fix what {resource} reports. It then updates {name}:", resource=setter.id, name=attribute.name)
     steps = step, watch_attributes(incident)
     reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
     if agent in _PING:
-        return _of_ping(incident, setter, attribute.value, reason)
-    if agent in OF_CONNECTIVITY and attribute.value == "0":
-        return _of_interface(setter, reason)
+        return _ping_reason(incident, setter, attribute.value, reason)
+    if agent in CONNECTIVITY_AGENTS and attribute.value == "0":
+        return _interface_reason(setter, reason)
     if agent == "SysInfo" and "min_disk_free" in setter.parameters:
-        return _of_disks(incident, setter, reason)
+        return _disk_reason(incident, setter, reason)
     return reason
 
 
-def _of_ping(incident: Incident, setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
-    """The value is the number of targets that answer, times the multiplier."""
+def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
+    """Interpret a ping attribute, whose value is the number of responding targets times the multiplier."""
     hosts, multiplier = setter.parameters.get("host_list", "").split(), setter.parameters.get("multiplier", "1")
     words = {"resource": setter.id, "hosts": alternatives(hosts), "node": reason.node}
     if value == "0":
@@ -75,7 +75,7 @@ def _of_ping(incident: Incident, setter: ConfiguredResource, value: str | None, 
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(step, *pings))
 
 
-def _of_interface(setter: ConfiguredResource, reason: Reason) -> Reason:
+def _interface_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
     interface = setter.parameters.get("interface") or setter.parameters.get("iface")
     clause = Phrase(
         "{resource} finds {interface|its interface} down on {node}",
@@ -87,8 +87,8 @@ def _of_interface(setter: ConfiguredResource, reason: Reason) -> Reason:
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=steps)
 
 
-def _of_disks(incident: Incident, setter: ConfiguredResource, reason: Reason) -> Reason:
-    """SysInfo watches / besides its `disks`."""
+def _disk_reason(incident: Incident, setter: ConfiguredResource, reason: Reason) -> Reason:
+    """Interpret SysInfo's disk health. It watches / in addition to its `disks`."""
     watched = list(dict.fromkeys([*setter.parameters.get("disks", "").split(), "/"]))
     words = {"resource": setter.id, "least": setter.parameters["min_disk_free"], "node": reason.node}
     clause = Phrase("{disks} has less than {least} free on {node}", disks=alternatives(watched), **words)
@@ -98,8 +98,8 @@ def _of_disks(incident: Incident, setter: ConfiguredResource, reason: Reason) ->
 
 
 def _fullest(incident: Incident, node: str | None, mounts: list[str]) -> Iterator[Reason]:
-    own = (each for name, facts in machine_facts(incident) if name == node for each in facts.file_systems)
-    watched = [each for each in own if each.mount in mounts and not each.of_inodes]
+    file_systems = (each for name, facts in machine_facts(incident) if name == node for each in facts.file_systems)
+    watched = [each for each in file_systems if each.mount in mounts and not each.of_inodes]
     for disk in sorted(watched, key=lambda each: each.used_percent)[-1:]:
         text = Phrase("{mount} is {percent}% full on {node}", mount=disk.mount, percent=disk.used_percent, node=node)
         yield Reason("disk-use", text, disk.source.line, node=node, file=disk.source.file)

@@ -1,4 +1,4 @@
-"""From a connection that the cluster lacks to the rule of the node's own firewall that blocks it."""
+"""Finds the rule in a node's firewall that blocks its pings or its connection to the quorum server."""
 
 from collections.abc import Iterator, Sequence
 
@@ -14,7 +14,7 @@ _QNETD_PORT = "5403"
 
 
 def blocked_pings(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
-    """Yield the first rule that keeps a node from pinging one of some hosts."""
+    """Yield the first rule that blocks a node's pings to any of `hosts`."""
     for host in hosts:
         if rule := _blocking_rule(incident, node, host, "icmp"):
             yield _reason(rule, node, Phrase("pings to {host}", host=host))

@@ -1,4 +1,4 @@
-"""The last link of a chain: who changed the constraint, setting or file behind a reason, and when."""
+"""Finds who changed the constraint, setting or file behind a scheduler's reason, and when."""
 
 from collections.abc import Iterator
 
@@ -44,27 +44,27 @@ def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
     if reason.kind == "firewall":
         return change.node == reason.node and bool(_CHANGES_FIREWALL.match(change.command or ""))
     if change.kind == SETTING:
-        return _is_its_setting(change, reason)
-    if change.kind == COMMAND:  # a transient attribute is no part of the configuration
+        return _changes_setting_of(change, reason)
+    if change.kind == COMMAND:  # a transient attribute is not part of the configuration
         words = {word.rpartition("=")[2].strip("'\"") for word in (change.command or "").split()}
         return reason.kind in ("node-attribute", "health") and {reason.name, reason.value} <= words
     if change.kind == FILE:
-        return reason.kind == "no-promotion-score" and _is_of_replication(incident, change, reason.resource or "")
+        return reason.kind == "no-promotion-score" and _is_edit_after_promotion(incident, change, reason.resource or "")
     return change.subject == (reason.name if change.kind == TICKET else reason.element)
 
 
-def _is_its_setting(change: Change, reason: Reason) -> bool:
+def _changes_setting_of(change: Change, reason: Reason) -> bool:
     keyword, _, name = (change.name or "").partition(" ")
     if reason.kind in _MEASURED:
         return keyword == "params" and change.subject == reason.resource
-    if reason.kind == "capacity":  # any resource can have taken it
+    if reason.kind == "capacity":  # any resource may have used up the capacity
         return (keyword, name) == ("utilization", reason.name) or name == "placement-strategy"
     if reason.kind == "health" and name.startswith("node-health-"):
         return True
     return name == _SETTINGS.get(reason.kind, reason.name) and change.subject in ("", reason.resource, reason.node)
 
 
-def _is_of_replication(incident: Incident, change: Change, name: str) -> bool:
+def _is_edit_after_promotion(incident: Incident, change: Change, name: str) -> bool:
     """Say whether a file of a replicated service was changed after its last promotion."""
-    is_of_service = any(program in change.subject for program in programs_of(agent_of(incident, name)))
-    return is_of_service and change.time_us > last_promotion_us(incident, name) > 0
+    is_service_file = any(program in change.subject for program in programs_of(agent_of(incident, name)))
+    return is_service_file and change.time_us > last_promotion_us(incident, name) > 0

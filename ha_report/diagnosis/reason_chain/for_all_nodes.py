@@ -1,4 +1,4 @@
-"""Words the chains of several nodes together: what holds for each of them is said once."""
+"""Merges reasons that are the same on several nodes, so that each is stated once."""
 
 from collections.abc import Iterable
 
@@ -7,8 +7,8 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.translation import with_words
 
-# Their sentences read well with a list of nodes in place of one; so do all clauses.
-_FIT_FOR_LISTS = (
+# Kinds of reason whose text still reads well with a list of nodes. The clauses of all kinds do.
+_MERGEABLE_KINDS = (
     "location", "opt-in", "discovery", "promotion-ban", "no-promotion-score", "node-attribute", "built-in-attribute",
     "health", "no-connectivity", "not-measured", "disk-space", "disk-use", "missing-vote", "fail-count",
     "firewall", "capacity", "capacity-taken",
@@ -16,28 +16,28 @@ _FIT_FOR_LISTS = (
 _MOST_NODES = 4
 
 
-def merged(reasons: Iterable[Reason]) -> list[Reason]:
-    """Return the reasons, with one for all that differ only in their node."""
+def merge_across_nodes(reasons: Iterable[Reason]) -> list[Reason]:
+    """Merge the reasons that differ only in their node."""
 
     def key(reason: Reason) -> str:
-        return _about(reason.text, reason.node, "NODE") if reason.kind in _FIT_FOR_LISTS else reason.text
+        return _replace_node(reason.text, reason.node, "NODE") if reason.kind in _MERGEABLE_KINDS else reason.text
 
     return [
-        same[0]._replace(text=_about_all(same[0].text, same)) if same[0].kind in _FIT_FOR_LISTS else same[0]
-        for same in grouped(reasons, key).values()
+        group[0]._replace(text=_with_node_list(group[0].text, group)) if group[0].kind in _MERGEABLE_KINDS else group[0]
+        for group in grouped(reasons, key).values()
     ]
 
 
 def root_clauses(reasons: Iterable[Reason]) -> list[str]:
-    """Return the deepest causes of some reasons as the ends of a headline; nothing for a reason without such words."""
+    """Return the clauses of the reasons' deepest causes, for a title. Reasons without a clause are skipped."""
     deepest = (link for reason in reasons for link in [each for each in links_of(reason) if each.clause][-1:])
-    alike = grouped(deepest, lambda link: _about(link.clause or "", link.node, "NODE"))
-    return [_about_all(same[0].clause or "", same) for same in alike.values()]
+    groups = grouped(deepest, lambda link: _replace_node(link.clause or "", link.node, "NODE"))
+    return [_with_node_list(group[0].clause or "", group) for group in groups.values()]
 
 
-def _about_all(text: str, same: list[Reason]) -> str:
-    return _about(text, same[0].node, listed((reason.node or "" for reason in same), _MOST_NODES))
+def _with_node_list(text: str, group: list[Reason]) -> str:
+    return _replace_node(text, group[0].node, listed((reason.node or "" for reason in group), _MOST_NODES))
 
 
-def _about(text: str, node: str | None, others: str) -> str:
-    return with_words(text, lambda word: others if word == node else word)
+def _replace_node(text: str, node: str | None, replacement: str) -> str:
+    return with_words(text, lambda word: replacement if word == node else word)

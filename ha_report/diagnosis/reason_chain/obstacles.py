@@ -1,4 +1,4 @@
-"""Why resources run nowhere, as the evaluation of the newest CIB shows it, or else a pasted status and configuration.
+"""Finds why resources can run nowhere, from the newest CIB or else from a pasted status and configuration.
 
 A failure explains why a resource stopped.  These reasons explain why it stays down, which can be something else.
 """
@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from ha_report.diagnosis.reason_chain.changes import CHANGE
-from ha_report.diagnosis.reason_chain.for_all_nodes import merged
-from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
+from ha_report.diagnosis.reason_chain.for_all_nodes import merge_across_nodes
+from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
@@ -21,29 +21,29 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed, shown_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
 
-_MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
-_AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
-_MOST_LINKS = 6  # that one finding tells
+_MOST_RESOURCES = 100  # limits the cost: explaining one resource visits all others
+_PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
+_MOST_LINKS = 6  # links of a chain that one finding shows
 MOST_REASONS = 4  # in one finding
 BANS = ("left-by-move", "location", "fail-count")
 _STATED = (*BANS, "health")  # the files state these; the others follow from the scheduler's calculation
 
 
 class Obstacles(NamedTuple):
-    """What keeps a resource from all nodes."""
+    """The reasons that keep a resource off every node."""
 
     file: str
-    roots: tuple[Reason, ...]  # for each node the scheduler's reason with its chain, each once; absent nodes last
+    roots: tuple[Reason, ...]  # the distinct reasons of all nodes, with their causes; absent nodes last
     is_after_failure: bool  # a failure of the resource, or of one that it needs, is among the reasons
-    links: tuple[Reason, ...] = ()  # the dependencies by which the roots concern the resource
+    links: tuple[Reason, ...] = ()  # the dependencies that lead from the resource to the roots
 
     def sources(self, reasons: Iterable[Reason]) -> list[Source]:
         """Return the lines that prove `reasons`."""
         return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
 
     def parts(self, incident: Incident, title: str) -> tuple[Part, ...]:
-        """Return the reasons that the title does not have, each with its proof."""
-        chain = merged((*self.links, *(link for root in self.roots for link in links_of(root))))
+        """Return a part with evidence for each reason that is not already in the title."""
+        chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
         causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MOST_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MOST_REASONS]
         return tuple(
@@ -54,18 +54,20 @@ class Obstacles(NamedTuple):
 
     def proof(self, incident: Incident) -> tuple[Evidence, ...]:
         """Return the lines of the chain."""
-        chain = merged(link for root in self.roots[:MOST_REASONS] for link in links_of(root))
+        chain = merge_across_nodes(link for root in self.roots[:MOST_REASONS] for link in links_of(root))
         return quotes(incident, self.sources((*chain, *self.links)))
 
     def remedy(self, incident: Incident) -> tuple[str, ...]:
-        """Return the steps against all reasons."""
+        """Return the steps that remove the reasons."""
         steps: list[str] = []
         roots = [root for root in self.roots if not is_by_design(root)]
-        if all(is_of_node(root) and not remedies(incident, root) for root in roots):
+        if all(is_node_state(root) and not remedies(incident, root) for root in roots):
             roots = [*self.roots]
-        for own in dict.fromkeys(remedies(incident, root) for root in roots[:MOST_REASONS]):
-            is_alike = steps[-len(own) :][:1] == [*own[:1]] and not own[2:]  # one sentence introduces both commands
-            steps += own[1:] if is_alike else own
+        for remedy in dict.fromkeys(remedies(incident, root) for root in roots[:MOST_REASONS]):
+            has_same_introduction = (
+                steps[-len(remedy) :][:1] == [*remedy[:1]] and not remedy[2:]
+            )  # one sentence introduces both commands
+            steps += remedy[1:] if has_same_introduction else remedy
         return tuple(steps)
 
 
@@ -77,11 +79,11 @@ def unintended_outages(incident: Incident) -> frozenset[str]:
 
 @per_incident
 def outage_chains(incident: Incident) -> dict[str, list[Reason]]:
-    """Return for each resource with an outage all links of its chains in the newest CIB."""
+    """Map each resource with an outage to all its reasons and their causes in the newest CIB."""
     found = {}
     for name in sorted(unintended_outages(incident))[:_MOST_RESOURCES]:
-        firsts = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
-        found[name] = [link for reason in firsts for link in links_of(followed(incident, reason))]
+        main_reasons = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
+        found[name] = [link for reason in main_reasons for link in links_of(with_origins(incident, reason))]
     return found
 
 
@@ -93,9 +95,9 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
     for name in [*stopped, *not_listed(incident)][:_MOST_RESOURCES]:
         answers = latest_answers(incident, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
-            found[name] = _of_answers(incident, answers)
+            found[name] = _obstacles_from(incident, answers)
         elif shown := shown_reasons(incident, name):
-            roots = tuple(followed(incident, reason) for reason in shown)
+            roots = tuple(with_origins(incident, reason) for reason in shown)
             found[name] = Obstacles("", roots, any(map(is_after_failure, shown)))
     return found
 
@@ -106,30 +108,35 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
         answer for answer in latest_answers(incident, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS
     ]
     running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS]
-    if not running or not all(answer.reasons and answer.reasons[0].kind in _AGAINST_PROMOTION for answer in running):
+    if not running or not all(answer.reasons and answer.reasons[0].kind in _PROMOTION_BLOCKERS for answer in running):
         return None
     absent = (answer for answer in answers if answer.verdict == NodeVerdict.MAY_NOT_RUN)
-    return _of_answers(incident, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")])
+    return _obstacles_from(
+        incident, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")]
+    )
 
 
-def _of_answers(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
-    state, firsts = latest(incident), [_deciding(answer) for answer in answers]
-    roots = dict.fromkeys(root for reason in firsts for root in without_dependencies(reason))
+def _obstacles_from(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
+    state, main_reasons = latest(incident), [_deciding_reason(answer) for answer in answers]
+    roots = dict.fromkeys(root for reason in main_reasons for root in without_dependencies(reason))
     failed = any(is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason))
-    links = tuple(reason for reason in firsts if reason not in roots)[:1]
-    chains = tuple(followed(incident, root) for root in sorted(roots, key=_rank))
+    links = tuple(reason for reason in main_reasons if reason not in roots)[:1]
+    chains = tuple(with_origins(incident, root) for root in sorted(roots, key=_rank))
     return Obstacles(state.file if state else "", chains, failed, links)
 
 
-def _deciding(answer: PlacementAnswer) -> Reason:
-    """Return the reason to tell for a node: its state does not matter if the resource is not meant for it."""
+def _deciding_reason(answer: PlacementAnswer) -> Reason:
+    """Return the reason to report for a node.
+
+    The node's state is irrelevant if the resource is not meant to run there.
+    """
     first = answer.reasons[0]
     return next(filter(is_by_design, answer.reasons), first) if first.node == answer.node else first
 
 
 def _rank(reason: Reason) -> tuple[bool, bool, bool]:
     """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
-    return is_by_design(reason), is_of_node(reason), reason.kind != "clone-max"
+    return is_by_design(reason), is_node_state(reason), reason.kind != "clone-max"
 
 
 def is_by_design(reason: Reason) -> bool:
@@ -143,7 +150,7 @@ def banning_attributes(incident: Incident) -> set[str | None]:
     return {link.name for root in roots for link in links_of(root) if link.kind == "node-attribute"}
 
 
-def is_of_node(reason: Reason) -> bool:
+def is_node_state(reason: Reason) -> bool:
     """Say whether a reason is the state of a node, which the status shows, too."""
     return reason.kind.startswith("node-")
 
@@ -163,8 +170,8 @@ def can_be_changed(incident: Incident, found: Obstacles) -> bool:
 
 
 def is_stated(found: Obstacles) -> bool:
-    """Say whether the files state for each node that is up what keeps the resource away."""
-    return found.roots[0].kind in _STATED and all(root.kind in _STATED or is_of_node(root) for root in found.roots)
+    """Say whether the reason on every online node is explicit in the files, rather than calculated."""
+    return found.roots[0].kind in _STATED and all(root.kind in _STATED or is_node_state(root) for root in found.roots)
 
 
 def why_no_failover(found: Obstacles) -> list[Reason]:
@@ -174,7 +181,9 @@ def why_no_failover(found: Obstacles) -> list[Reason]:
         for root in found.roots[:MOST_REASONS]
         if root.kind == "stopped-after-failure"
         or not (
-            is_after_failure(root) or is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
+            is_after_failure(root)
+            or is_node_state(root)
+            or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
         )
     ]
     return [link for root in roots if not is_by_design(root) for link in links_of(root) if link.kind != CHANGE]

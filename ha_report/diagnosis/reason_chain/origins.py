@@ -1,14 +1,14 @@
-"""Extends a reason of the scheduler by what lies behind it: an agent, a daemon, a missing node, or a person."""
+"""Traces a scheduler's reason back to its origin: an agent, a daemon, a missing node, or a person."""
 
 from collections.abc import Callable, Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
 from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
-from ha_report.diagnosis.reason_chain.for_all_nodes import merged
+from ha_report.diagnosis.reason_chain.for_all_nodes import merge_across_nodes
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
@@ -27,15 +27,15 @@ from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, configured_id
 from ha_report.translation import Phrase
 
-_DEEPEST = 8  # links; a rule can ban the very resource that sets its attribute
+_MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attribute
 
 
 @per_incident
-def followed(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
-    """Return a reason that holds at the end of the files, with its whole chain of causes."""
-    find = _ORIGINS.get(reason.kind) if depth < _DEEPEST else None
+def with_origins(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
+    """Attach the full chain of causes to a reason that applies at the end of the files."""
+    find = _ORIGINS.get(reason.kind) if depth < _MAX_DEPTH else None
     causes = reason.because or (tuple(find(incident, reason)) if find else ())
-    deeper = (followed(incident, cause, depth + 1) for cause in causes)
+    deeper = (with_origins(incident, cause, depth + 1) for cause in causes)
     return reason._replace(because=(*deeper, *last_change(incident, reason)))
 
 
@@ -53,28 +53,30 @@ def _why_stopped(incident: Incident, name: str, node: str | None = None) -> list
     ]
     if any(answer.verdict != NodeVerdict.MAY_NOT_RUN for answer in answers):
         return []
-    firsts = (reason for answer in answers for reason in answer.reasons[:1])
+    main_reasons = (reason for answer in answers for reason in answer.reasons[:1])
     return list(
-        dict.fromkeys(each for each in firsts if each.kind not in ("remote-node", "remote-offline", "guest-offline"))
+        dict.fromkeys(
+            each for each in main_reasons if each.kind not in ("remote-node", "remote-offline", "guest-offline")
+        )
     )
 
 
-def _of_attribute(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _attribute_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     setter = attribute_setters(incident).get(reason.name)
     if setter is None:
         return
     is_stopped = reason.node in whereabouts(incident, setter.id).stopped
     if reason.kind == "health":
         measured = measurement(incident, setter, reason)
-        yield _without_recovery(incident, reason, measured) if is_stopped else measured
+        yield _stale_health(incident, reason, measured) if is_stopped else measured
     elif is_stopped or reason.value is None:
         yield _not_measured(incident, setter.id, reason, is_stopped=is_stopped)
     else:
         yield measurement(incident, setter, reason)
 
 
-def _without_recovery(incident: Incident, health: Reason, measured: Reason) -> Reason:
-    """Return a measurement that no longer changes: bad health stops its own agent, too, without allow-unhealthy-nodes."""
+def _stale_health(incident: Incident, health: Reason, measured: Reason) -> Reason:
+    """Mark a health value as stale: without allow-unhealthy-nodes, bad health also stops the agent that measures it."""
     words = {"resource": measured.resource, "node": health.node}
     text = Phrase("{resource} is stopped on {node}, so it cannot report a recovery", **words)
     if measured.clause:
@@ -100,8 +102,8 @@ def _not_measured(incident: Incident, setter: str, reason: Reason, *, is_stopped
     return Reason("not-measured", clause, resource=setter, node=reason.node, because=causes, clause=clause, steps=steps)
 
 
-def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    """Yield the agent's last warning since the last promotion that names the node, or else that it logged there."""
+def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield the agent's latest warning about the node since the last promotion, or else the latest logged there."""
     name, node = reason.resource or "", reason.node or ""
     starts = (fact.span[0] for fact in of_resource(incident, name, FactKind.RAN) if fact.node == node)
     since_us = max([last_promotion_us(incident, name), *starts])
@@ -113,10 +115,10 @@ def _of_promotion_score(incident: Incident, reason: Reason) -> Iterator[Reason]:
         yield Reason("agent-message", text, event.line, file=event.file)
 
 
-def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     state, ticket = latest(incident), reason.name or ""
     recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
-    held = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
+    grant_times = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
@@ -124,7 +126,7 @@ def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
             cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
-    elif problems := list(daemon_reports(incident, "boothd", max(held, default=0))):
+    elif problems := list(daemon_reports(incident, "boothd", max(grant_times, default=0))):
         yield problems[0]._replace(clause=problems[0].text)
     elif recorded.get("owner") in NO_OWNER:
         clause = Phrase("booth has granted the ticket {ticket} to no site", ticket=ticket)
@@ -135,16 +137,16 @@ def _of_ticket(incident: Incident, reason: Reason) -> Iterator[Reason]:
 
 
 def daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
-    """Yield the problems that a daemon reported since a time, the gravest first, and of those the latest."""
-    own = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
-    recent = (problem for problem in own if time_or_end(problem.events[-1]) >= since_us)
+    """Yield the problems that a daemon has reported since `since_us`: errors first, and newest first."""
+    problems = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
+    recent = (problem for problem in problems if time_or_end(problem.events[-1]) >= since_us)
     for problem in sorted(recent, key=lambda each: (each.severity != "error", -(each.last_us or 0))):
         yield _report(incident, problem)
 
 
 def _report(incident: Incident, problem: DaemonProblem) -> Reason:
     names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
-    steps = tuple(lines_of(incident, problem.symptom.remedy, names))
+    steps = tuple(expand_steps(incident, problem.symptom.remedy, names))
     return Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
 
 
@@ -165,7 +167,7 @@ def missing_votes(incident: Incident) -> Iterator[Reason]:
 
 def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
     """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
-    yield from (followed(incident, reason) for reason in merged(blocked_quorum_server(incident)))
+    yield from (with_origins(incident, reason) for reason in merge_across_nodes(blocked_quorum_server(incident)))
     yield from daemon_reports(incident, "corosync-qdevice", 0)
 
 
@@ -197,14 +199,14 @@ def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
             yield Reason("fencing-pending", text, node=node.name, because=(lost,))
 
 
-def _of_connection(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    """Yield why the connection to a remote node is down, or the resource in which a guest node runs."""
+def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+    """Yield why a remote node's connection, or a guest node's container, is down."""
     name = reason.resource or ""
     causes = _why_stopped(incident, name)
     since_us = max((fact.span[0] for fact in of_resource(incident, name, FactKind.RAN)), default=0)
-    own = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
+    problems = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
-        yield from (_report(incident, problem) for problem in own if time_or_end(problem.events[-1]) >= since_us)
+        yield from (_report(incident, problem) for problem in problems if time_or_end(problem.events[-1]) >= since_us)
     yield from causes
 
 
@@ -217,13 +219,13 @@ def remote_node_of(incident: Incident, problem: DaemonProblem) -> str | None:
 
 
 _ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {
-    "node-attribute": _of_attribute,
-    "health": _of_attribute,
-    "no-promotion-score": _of_promotion_score,
+    "node-attribute": _attribute_origins,
+    "health": _attribute_origins,
+    "no-promotion-score": _promotion_score_origins,
     "capacity": _capacity_users,
-    "ticket": _of_ticket,
+    "ticket": _ticket_origins,
     "no-quorum": lambda incident, _reason: missing_votes(incident),
-    "remote-offline": _of_connection,
-    "guest-offline": _of_connection,
+    "remote-offline": _connection_origins,
+    "guest-offline": _connection_origins,
     "starts": _pending_fencing,
 }

@@ -1,1 +1,1 @@
-"""What can be concluded from an incident, a folder for each subject; a rule is a function that is marked `@rule`."""
+"""The rules, in one folder per subject. A rule is a function decorated with `@rule` that yields findings."""

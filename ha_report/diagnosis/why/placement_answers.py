@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
-from ha_report.diagnosis.reason_chain.origins import followed
+from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.incident import Incident
@@ -56,7 +56,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
 def present_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Update the answers to the end of the files, and add faults that would prevent a start on an allowed node."""
     present = (
-        answer._replace(reasons=tuple(followed(incident, reason) for reason in answer.reasons))
+        answer._replace(reasons=tuple(with_origins(incident, reason) for reason in answer.reasons))
         for answer in up_to_date(incident, answers)
     )
     return [

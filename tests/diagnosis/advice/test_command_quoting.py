@@ -8,7 +8,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model.configuration import StackFacts
 from tests.diagnosis.advice.all_commands import fixed_commands
@@ -87,6 +87,6 @@ def test_in_the_commands_of_rows(pacemaker, value):
     for command in fixed_commands():
         names = re.findall(r"\{(\w+)", command)
         for known in (names[first:] for first in range(len(names))):
-            steps += lines_of(incident, [command], dict.fromkeys(known, value))
+            steps += expand_steps(incident, [command], dict.fromkeys(known, value))
     assert sum(MARK in step for step in steps) > 150
     assert exposed(incident, steps) == []

@@ -7,7 +7,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import cluster_daemons, fence_devices, system
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.knowledge.model import Advice
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
 from tests.diagnosis.advice.clusters import RESOURCES, TIME_US, incident_with
@@ -56,7 +56,7 @@ def test_pcs_changes_a_fence_device_with_the_commands_that_its_version_has_for_o
 
 @pytest.mark.parametrize("names", [{"devices": "/dev/vdb, /dev/vdc"}, {"sbd_device": "/dev/vdb;/dev/vdc"}])
 def test_each_disk_of_a_list_gets_its_own_command(names):
-    lines = lines_of(incident_with("2.1.5", "pcs"), [fence_devices.SBD_SLOTS, system.DISKS], names)
+    lines = expand_steps(incident_with("2.1.5", "pcs"), [fence_devices.SBD_SLOTS, system.DISKS], names)
     assert [*lines] == ["$ sbd -d /dev/vdb list", "$ sbd -d /dev/vdc list", "$ lsblk"]
 
 
@@ -142,4 +142,4 @@ def test_more_time_is_more_than_what_has_just_failed(tmp_path, files, setting):
 def test_a_parameter_is_not_set_to_the_value_that_it_has():
     incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], parameters={"method": "onoff"}),))
     steps = ["Set it:", Advice("set_parameter", ("{resource}", "method", "onoff"))]
-    assert [*lines_of(incident, steps, {"resource": "r_app"})] == []
+    assert [*expand_steps(incident, steps, {"resource": "r_app"})] == []

@@ -6,7 +6,7 @@ from types import MappingProxyType
 from typing import NamedTuple, TypeVar
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.advice.command_type import real
+from ha_report.diagnosis.advice.command_type import concrete_values
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident, per_incident
@@ -63,7 +63,7 @@ class Inquiry(NamedTuple):
     @property
     def subject(self) -> str | None:
         """The path or name that a row is about."""
-        return real(self.named).get("subject")
+        return concrete_values(self.named).get("subject")
 
     @property
     def resource(self) -> str:

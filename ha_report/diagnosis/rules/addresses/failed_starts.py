@@ -9,7 +9,7 @@ from functools import partial
 
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
-from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
@@ -48,7 +48,7 @@ from ha_report.translation import Phrase
 def _evidence(
     incident: Incident, attempts: list[Attempt], parameter: str
 ) -> tuple[tuple[Part, ...], tuple[Source, ...]]:
-    """Return what the faults add to the title, and the lines that prove them and that set the parameter."""
+    """Return the faults' additional parts, and the sources of their evidence and of the parameter."""
     faults = [attempt.fault for attempt in attempts if attempt.fault]
     sources = [Source(line.file, line.line) for fault in faults for line in fault.parts[0].proof]
     if resource := resource_of(incident, attempts[0].failure.resource):
@@ -57,7 +57,7 @@ def _evidence(
 
 
 def _fixes(faults: list[Fault]) -> tuple[str, ...]:
-    """Return the steps against faults; one with the same words is repeated only for another node."""
+    """Return the fixes of the faults. An identical fix is repeated only if it is for another node."""
     unique = {tuple((step, getattr(step, "node", None)) for step in fault.fix): fault.fix for fault in faults}
     return tuple(step for fix in unique.values() for step in fix)
 
@@ -72,24 +72,27 @@ def no_route(incident: Incident) -> Iterator[Finding]:
     """
     for group in related_failures(incident, may_be_findif):
         attempts = [attempt_of(incident, failure) for failure in group]
-        sure = [attempt for attempt in attempts if _no_route_proof(attempt)]
-        alike: dict[bool, list[Failure]] = {}
-        for attempt in sure:
-            alike.setdefault(attempt.kind == "interface-down", []).append(attempt.failure)
-        for part in alike.values():
-            yield from findings_on(incident, part, partial(_without_route, incident))
-        if not sure and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
-            yield _possible(incident, unclear)
-    yield from _before_it_fails(incident)
+        confirmed = [attempt for attempt in attempts if _no_route_confidence(attempt)]
+        groups: dict[bool, list[Failure]] = {}
+        for attempt in confirmed:
+            groups.setdefault(attempt.kind == "interface-down", []).append(attempt.failure)
+        for part in groups.values():
+            yield from findings_on(incident, part, partial(_no_route_finding, incident))
+        if not confirmed and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
+            yield _possible_no_route_finding(incident, unclear)
+    yield from _predicted_failures(incident)
 
 
-def _no_route_proof(attempt: Attempt) -> str | None:
+def _no_route_confidence(attempt: Attempt) -> str | None:
     """Return the confidence that the node has no route to the address; None if the failure has another reason."""
     if attempt.is_misconfigured or attempt.missing_nic or attempt.kind == "no-interface":
         return None
-    is_shown, is_free = attempt.kind in OF_ROUTE, attempt.parameters is not None and needs_route(attempt.parameters)
+    is_shown, depends_on_route = (
+        attempt.kind in OF_ROUTE,
+        attempt.parameters is not None and needs_route(attempt.parameters),
+    )
     if NO_ROUTE.search(attempt.messages):
-        return CERTAIN if is_shown or is_free else LIKELY
+        return CERTAIN if is_shown or depends_on_route else LIKELY
     if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
         return None
     if FINDIF.search(attempt.messages):
@@ -103,27 +106,27 @@ def _has_only_result(attempt: Attempt) -> bool:
     return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
 
 
-def _without_route(incident: Incident, failures: list[Failure]) -> Finding:
+def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
     attempts = [attempt_of(incident, failure) for failure in failures]
     first = attempts[0]
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
     segment = segment_of(incident, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
     faults = [attempt.fault for attempt in attempts if attempt.fault]
-    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *clean_up(incident, failures))
+    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *cleanup_steps(incident, failures))
     if first.kind == "interface-down":
         down = (Phrase("{names} of {node}", names=each.fault.thing, node=each.node) for each in attempts if each.fault)
-        lack = Phrase("{interfaces} in {segment} is down", interfaces=listed(down), segment=segment)
+        problem = Phrase("{interfaces} in {segment} is down", interfaces=listed(down), segment=segment)
     else:
         count = len({failure.node for failure in failures})
-        lack = Phrase.counted(
+        problem = Phrase.counted(
             "{nodes} has no interface in {segment}",
             "{nodes} have no interface in {segment}",
             count,
             nodes=nodes,
             segment=segment,
         )
-        lack = Phrase("{lack}{unset}", lack=lack, unset=_unset(first.parameters))
+        problem = Phrase("{lack}{unset}", lack=problem, unset=_unset_parameter_clause(first.parameters))
         if not first.nic:
             name = next(
                 (name for name, _ in interfaces_in_segment(incident, first.address or "").values()), "INTERFACE"
@@ -132,8 +135,8 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Finding:
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
     return Finding(
-        confidence=CERTAIN if any(_no_route_proof(attempt) == CERTAIN for attempt in attempts) else LIKELY,
-        title=failure_title(failures, lack),
+        confidence=CERTAIN if any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts) else LIKELY,
+        title=failure_title(failures, problem),
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
         evidence=quotes(incident, sources),
@@ -146,7 +149,7 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _unset(parameters: Mapping[str, str] | None) -> str:
+def _unset_parameter_clause(parameters: Mapping[str, str] | None) -> str:
     """Return ", and nic is not set" for a missing parameter."""
     if parameters is None or not needs_route(parameters):
         return ""
@@ -179,52 +182,52 @@ def _no_route_verify(node: str, address: str | None) -> tuple[str, ...]:
     return step, connected_route(address)
 
 
-def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
+def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
     """Return the most likely reason for an address that fails to start without any message."""
     failures = [attempt.failure for attempt in attempts]
     first = attempts[0]
-    on = first.node
-    why = Finding(
+    node = first.node
+    conclusion = Finding(
         confidence=POSSIBLE,
         title=Phrase(
             "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
             resource=first.failure.resource,
             where=where_attempted(failures),
-            on=on,
+            on=node,
         )
         + ("" if first.parameters else Phrase(" and nic is not set")),
         cause=Phrase(
             "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
             " interface of {on} has an address in its segment.",
-            on=on,
+            on=node,
         ),
         remedy=(
             Phrase(
                 "To confirm this, collect the agent's log lines from {on}, the configuration and the node's network"
                 " settings:",
-                on=on,
+                on=node,
             ),
             agent_log(incident, first.failure.resource),
             networking.ADDRESSES,
             networking.ROUTES,
             *show_configuration(incident),
         ),
-        verify=_no_route_verify(on, first.address),
+        verify=_no_route_verify(node, first.address),
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
     )
-    return finding_from(incident, failures, why)
+    return finding_from(incident, failures, conclusion)
 
 
-def _before_it_fails(incident: Incident) -> Iterator[Finding]:
-    """Yield the addresses that would fail on a node to which they have not moved yet, and that another node can run."""
+def _predicted_failures(incident: Incident) -> Iterator[Finding]:
+    """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
     tried = {(failure.resource, failure.node) for failure in all_failures(incident)}
     for resource, address in addresses(incident):
-        alike: dict[str, dict[str, Fault]] = {}  # by title and node
+        groups: dict[str, dict[str, Fault]] = {}  # by title and node
         for node in known_nodes(incident) if needs_route(resource.parameters) else ():
             for fault in start_faults(incident, resource.id, node) if (resource.id, node) not in tried else ():
                 if fault.kind in OF_ROUTE and interfaces_in_segment(incident, address).keys() - {node}:
-                    alike.setdefault(fault.title, {})[node] = fault
-        for lack, by_node in alike.items():
+                    groups.setdefault(fault.title, {})[node] = fault
+        for problem, by_node in groups.items():
             nodes, faults = listed(by_node), list(by_node.values())
             proof = (line for fault in faults for line in fault.parts[0].proof)
             yield Finding(
@@ -234,7 +237,7 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
                     "{resource} would fail to start on {nodes}: {lack}, and {unset} is not set",
                     resource=resource.id,
                     nodes=nodes,
-                    lack=lack,
+                    lack=problem,
                     unset="cidr_netmask" if resource.parameters.get("nic") else "nic",
                 ),
                 cause=Phrase(
@@ -282,7 +285,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         )
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
         fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
-    lack = Phrase.counted(
+    problem = Phrase.counted(
         "{nodes} has no interface {nic}, which the parameter nic names",
         "{nodes} have no interface {nic}, which is set as nic",
         len(failures),
@@ -290,13 +293,13 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         nic=nic,
     )
     is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
-    why = Finding(
+    conclusion = Finding(
         confidence=CERTAIN if is_sure else LIKELY,
-        title=failure_title(failures, lack),
+        title=failure_title(failures, problem),
         parts=parts,
         evidence=quotes(incident, sources),
-        remedy=(*fix, *clean_up(incident, failures)),
+        remedy=(*fix, *cleanup_steps(incident, failures)),
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
-    return finding_from(incident, [*lost, *failures], why)
+    return finding_from(incident, [*lost, *failures], conclusion)

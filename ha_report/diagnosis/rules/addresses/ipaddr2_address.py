@@ -7,7 +7,7 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.ip_addresses import addresses, segment_of
@@ -52,27 +52,27 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
             found for network in networks if (found := _without_other_address(network, address, cluster)) is not None
         ]
         if alone:
-            yield _only(incident, resource, address, alone)
+            yield _only_address_finding(incident, resource, address, alone)
 
 
 def _without_other_address(
     network: NodeNetwork, address: str, cluster: set[Ip | None]
 ) -> tuple[str, str, Source] | None:
     """Return node, interface and source if `address` is the only address on its interface besides other cluster addresses."""
-    held = network.holds(address)
-    if held is None:
+    assigned = network.holds(address)
+    if assigned is None:
         return None
-    device = held.interface.partition(":")[0]
+    device = assigned.interface.partition(":")[0]
     others = [
         other
         for other in network.addresses
-        if other.interface.partition(":")[0] == device and other.family == held.family and other.scope in ("global", None)
+        if other.interface.partition(":")[0] == device and other.family == assigned.family and other.scope in ("global", None)
         and ip_of(other.address) not in cluster
     ]  # fmt: skip
-    return None if others else (network.node, device, held.source)
+    return None if others else (network.node, device, assigned.source)
 
 
-def _only(
+def _only_address_finding(
     incident: Incident, resource: ConfiguredResource, address: str, alone: list[tuple[str, str, Source]]
 ) -> Finding:
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in alone)
@@ -127,27 +127,32 @@ def status_disagrees(incident: Incident) -> Iterator[Finding]:
     for resource, address in addresses(incident):
         for state in snapshot.resources:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
-                yield from _compared(incident, snapshot, state.node, resource, address)
+                yield from _compare_with_network(incident, snapshot, state.node, resource, address)
 
 
-def _compared(
+def _compare_with_network(
     incident: Incident, snapshot: Snapshot, node: str, resource: ConfiguredResource, address: str
 ) -> Iterator[Finding]:
-    """Yield that a node lacks an address, or has it on an interface that is set down or has no carrier."""
-    if (network := _network_with(incident, snapshot, node)) is None:
+    """Yield a finding if a node lacks the address, or has it on an interface that is down or has no carrier."""
+    if (network := _network_at_snapshot(incident, snapshot, node)) is None:
         return
-    if held := network.holds(address):
+    if assigned := network.holds(address):
         interface = next(
-            (each for each in network.interfaces if bare_name(each.name) == bare_name(held.interface)), None
+            (each for each in network.interfaces if bare_name(each.name) == bare_name(assigned.interface)), None
         )
         if interface and (interface.up is False or interface.carrier is False):
-            yield _unreachable(incident, snapshot, node, resource, held, interface)
+            yield _unreachable(incident, snapshot, node, resource, assigned, interface)
     elif network.is_whole and network.addresses:
         yield _disagreement(incident, snapshot, network, resource, address)
 
 
 def _unreachable(
-    incident: Incident, snapshot: Snapshot, node: str, resource: ConfiguredResource, held: Address, interface: Interface
+    incident: Incident,
+    snapshot: Snapshot,
+    node: str,
+    resource: ConfiguredResource,
+    assigned: Address,
+    interface: Interface,
 ) -> Finding:
     name = bare_name(interface.name)
     return Finding(
@@ -159,7 +164,7 @@ def _unreachable(
             node=node,
             name=name,
             state=Phrase("is administratively down") if interface.up is False else Phrase("has no carrier"),
-            address=held.address,
+            address=assigned.address,
         ),
         cause=Phrase(
             "The address is still on the interface, and the agent's monitor checks only that. In resource-agents 4.17"
@@ -168,7 +173,7 @@ def _unreachable(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*line_of(incident, resource.id, node), *quotes(incident, [interface.source, held.source])),
+        evidence=(*line_of(incident, resource.id, node), *quotes(incident, [interface.source, assigned.source])),
         remedy=(
             Phrase("On {node}:", node=node),
             *(
@@ -185,7 +190,7 @@ def _unreachable(
     )
 
 
-def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:
+def _network_at_snapshot(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:
     """Return the network of `node` that was collected together with the snapshot."""
     folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
     for network in networks_of(incident, node):
@@ -200,9 +205,11 @@ def _disagreement(
     node = network.node
     elsewhere = [other.node for other in last_networks(incident) if other.holds(address) and other.node != node]
     shown = line_of(incident, resource.id, node)
-    lines = quotes(incident, [held.source for held in network.addresses if held.scope in ("global", None)][:3])
+    lines = quotes(
+        incident, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3]
+    )
     # A single file may lack a line, but two files that agree are a proof.
-    files = {held.source.file for held in network.addresses}
+    files = {assigned.source.file for assigned in network.addresses}
     return Finding(
         confidence=CERTAIN if shown and len(files) > 1 else LIKELY,
         title=Phrase(
@@ -244,7 +251,7 @@ def not_announced(incident: Incident) -> Iterator[Finding]:
 def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
     resource = base_name(event.resource) if event.resource else Phrase("an address")
     names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
-    other = (
+    switch_steps = (
         Phrase("Switch to a program that works:"),
         *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
     )
@@ -269,15 +276,15 @@ def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
         evidence=quotes(incident, [event]),
         remedy=(
             Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
-            *lines_of(incident, [networking.ANNOUNCE], names),
-            *(other if event.resource else ()),
+            *expand_steps(incident, [networking.ANNOUNCE], names),
+            *(switch_steps if event.resource else ()),
         ),
         verify=(
             Phrase(
                 "On another machine in the network, the address must resolve to the MAC address of the node that runs"
                 " it:"
             ),
-            *lines_of(incident, [networking.NEIGHBOUR], names),
+            *expand_steps(incident, [networking.NEIGHBOUR], names),
         ),
         references=("IPaddr2: arp_sender",),
     )

@@ -6,7 +6,7 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
-from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.ip_addresses import (
@@ -45,50 +45,56 @@ def duplicate_address(incident: Incident) -> Iterator[Finding]:
     Addresses that were up on both sides of a partition belong to the finding on the partition.
     """
     shared = {
-        resource.id: address for address, several in duplicate_addresses(incident).items() for resource in several
+        resource.id: address for address, resources in duplicate_addresses(incident).items() for resource in resources
     }
-    for address, several in duplicate_addresses(incident).items():
-        yield from _shared(incident, address, several)
+    for address, resources in duplicate_addresses(incident).items():
+        yield from _shared_address_findings(incident, address, resources)
     for failures in related_failures(incident, lambda failure: is_address(failure) and failure.operation == "start"):
-        collided = [failure for failure in failures if _collision(incident, failure) and failure.resource not in shared]
+        collided = [
+            failure for failure in failures if _reports_collision(incident, failure) and failure.resource not in shared
+        ]
         if collided:
-            yield _collided(incident, collided)
+            yield _collision_finding(incident, collided)
     for resource, address in addresses(incident):
         holders = _holders(incident, address)
-        is_twice = _is_up_twice(incident, holders) and _together([network for network, _ in holders])
+        is_twice = _is_up_twice(incident, holders) and _are_simultaneous([network for network, _ in holders])
         if is_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
-            yield _on_two(incident, resource, address, holders)
+            yield _up_twice_finding(incident, resource, address, holders)
 
 
-def _shared(incident: Incident, address: str, several: list[ConfiguredResource]) -> Iterator[Finding]:
-    """Yield the failures that the shared address caused; if there are none yet, that it will cause some."""
-    names = {resource.id for resource in several}
+def _shared_address_findings(
+    incident: Incident, address: str, resources: list[ConfiguredResource]
+) -> Iterator[Finding]:
+    """Yield findings for the failures that a shared address caused, or a warning if there are none yet."""
+    names = {resource.id for resource in resources}
     groups = list(
-        related_failures(incident, lambda failure: failure.resource in names and _by_sharing(incident, failure))
+        related_failures(
+            incident, lambda failure: failure.resource in names and _fits_shared_address(incident, failure)
+        )
     )
     for related in groups:
-        yield finding_from(incident, related, _why_shared(incident, address, several, related))
+        yield finding_from(incident, related, _shared_address_conclusion(incident, address, resources, related))
     latest = next(configurations(incident), None)
     if not groups and latest is not None and names <= {resource.id for resource in latest.resources}:
-        yield _will_fail(incident, address, several)
+        yield _will_fail(incident, address, resources)
 
 
-def _by_sharing(incident: Incident, failure: Failure) -> bool:
-    """Say whether the failure fits: another resource had the address, or removed it."""
+def _fits_shared_address(incident: Incident, failure: Failure) -> bool:
+    """Say whether a shared address can explain a failure: the other resource held the address, or removed it."""
     return monitor_found_stopped(failure) or (
-        failure.operation == "start" and not failure.timed_out and _collision(incident, failure)
+        failure.operation == "start" and not failure.timed_out and _reports_collision(incident, failure)
     )
 
 
-def _why_shared(
-    incident: Incident, address: str, several: list[ConfiguredResource], failures: list[Failure]
+def _shared_address_conclusion(
+    incident: Incident, address: str, resources: list[ConfiguredResource], failures: list[Failure]
 ) -> Finding:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
-    names = {resource.id for resource in several}
+    names = {resource.id for resource in resources}
     stops = [
         stop for failure in failures if (stop := preceding_address_stop(incident, failure)) and stop.resource in names
     ]
-    others = listed(resource.id for resource in several if resource.id != failures[0].resource)
+    others = listed(resource.id for resource in resources if resource.id != failures[0].resource)
     return Finding(
         confidence=CERTAIN if stops else LIKELY,
         title=failure_title(
@@ -96,9 +102,9 @@ def _why_shared(
         ),
         cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         evidence=quotes(
-            incident, (*stops, *_configured(several), *(source for _, source in _holders(incident, address)))
+            incident, (*stops, *_ip_sources(resources), *(source for _, source in _holders(incident, address)))
         ),
-        remedy=(*_give_another(incident, several), *clean_up(incident, failures)),
+        remedy=(*_change_address_steps(incident, resources), *cleanup_steps(incident, failures)),
         verify=(*_verify(address), watch(incident)),
         references=(_REFERENCE,),
     )
@@ -119,8 +125,8 @@ def _removed(stop: Event, address: str) -> Phrase:
     )
 
 
-def _configured(several: list[ConfiguredResource]) -> list[Source]:
-    return [resource.parameter_sources["ip"] for resource in several]
+def _ip_sources(resources: list[ConfiguredResource]) -> list[Source]:
+    return [resource.parameter_sources["ip"] for resource in resources]
 
 
 def _holders(incident: Incident, address: str) -> list[tuple[NodeNetwork, Source]]:
@@ -132,9 +138,9 @@ def _is_up_twice(incident: Incident, holders: list[tuple[NodeNetwork, Source]]) 
     return len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
 
 
-def _give_another(incident: Incident, several: list[ConfiguredResource]) -> tuple[str, ...]:
-    """Return how to give them different addresses; which one is wrong is not known."""
-    last = several[-1].id
+def _change_address_steps(incident: Incident, resources: list[ConfiguredResource]) -> tuple[str, ...]:
+    """Return the steps to give the resources different addresses. It is not known which one is wrong."""
+    last = resources[-1].id
     return (
         Phrase("Change the address of one of them, or delete one that was added by mistake:"),
         *set_parameter(incident, last, "ip", "ADDRESS"),
@@ -148,7 +154,7 @@ def _verify(address: str) -> tuple[str, ...]:
     )
 
 
-def _will_fail(incident: Incident, address: str, several: list[ConfiguredResource]) -> Finding:
+def _will_fail(incident: Incident, address: str, resources: list[ConfiguredResource]) -> Finding:
     """Return the finding on a shared address without a failure; it is an error if two nodes have the address now."""
     holders = _holders(incident, address)
     twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
@@ -158,32 +164,32 @@ def _will_fail(incident: Incident, address: str, several: list[ConfiguredResourc
         confidence=CERTAIN,
         title=Phrase(
             "{resources} are configured with the same address {address}",
-            resources=listed(resource.id for resource in several),
+            resources=listed(resource.id for resource in resources),
             address=address,
         ),
         cause=Phrase.joined([*([held] if twice else []), _SHARED_ADDRESS]),
-        resource=several[0].id,
-        evidence=quotes(incident, [*_configured(several), *(source for _, source in holders)]),
-        remedy=_give_another(incident, several),
+        resource=resources[0].id,
+        evidence=quotes(incident, [*_ip_sources(resources), *(source for _, source in holders)]),
+        remedy=_change_address_steps(incident, resources),
         verify=_verify(address),
         references=(_REFERENCE,),
     )
 
 
-def _collision(incident: Incident, failure: Failure) -> bool:
+def _reports_collision(incident: Incident, failure: Failure) -> bool:
     messages = (failure.reason or "", *map(agent_message, lines_of_agent(incident, failure)))
     return any(_COLLISION.search(message) for message in messages)
 
 
-def _collided(incident: Incident, failures: list[Failure]) -> Finding:
+def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
-    own = (network for network in last_networks(incident) if network.node == first.node)
-    names = {bare_name(name) for network in own for name, _ in network.in_segment(address)}
+    node_networks = (network for network in last_networks(incident) if network.node == first.node)
+    names = {bare_name(name) for network in node_networks for name, _ in network.in_segment(address)}
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
     nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
-    why = Finding(
+    conclusion = Finding(
         confidence=CERTAIN,
         title=Phrase(
             "{resource} could not start{where}: another host answers for {address}",
@@ -198,7 +204,7 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
         remedy=(
             Phrase("Find the other host by its MAC address, and remove the IP address there:"),
             ask_for_holder,
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         verify=(
             Phrase("While the resource is stopped, there must be no reply:"),
@@ -206,16 +212,16 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )
-    return finding_from(incident, failures, why)
+    return finding_from(incident, failures, conclusion)
 
 
-def _together(networks: list[NodeNetwork]) -> bool:
+def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
     """Say whether the files were collected together, so that they show the same moment."""
     one_folder = len({network.gathering for network in networks}) == 1
     return one_folder and are_gathered_together(network.time_us for network in networks)
 
 
-def _on_two(
+def _up_twice_finding(
     incident: Incident, resource: ConfiguredResource, address: str, places: list[tuple[NodeNetwork, Source]]
 ) -> Finding:
     nodes = listed(network.node for network, _ in places)

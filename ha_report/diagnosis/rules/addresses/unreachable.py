@@ -36,7 +36,7 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
     owner = next(
         (resource.id for resource, address in addresses(incident) if ip_of(address) == ip_of(ping.target)), None
     )
-    of = Phrase(" of {owner}", owner=owner) if owner else ""
+    owner_suffix = Phrase(" of {owner}", owner=owner) if owner else ""
     lost = listed(str(number) for number in ping.lost_sequence[:8])
     late = [
         Phrase("icmp_seq {sequence} ({time_ms} ms)", sequence=reply.sequence, time_ms=f"{reply.time_ms:g}")
@@ -50,8 +50,8 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
             "Seen from {node}, {target}{of} did not answer for about {seconds} s: {pings} lost (icmp_seq {numbers})",
             node=node or Phrase("outside"),
             target=ping.target,
-            of=of,
-            seconds=f"{_longest(ping) * interval:g}",
+            of=owner_suffix,
+            seconds=f"{_longest_loss(ping) * interval:g}",
             pings=plural(len(ping.lost_sequence), "ping"),
             numbers=lost,
         ),
@@ -74,13 +74,13 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
     )
 
 
-def _longest(ping: Ping) -> int:
-    """Return the highest number of lost pings in a row: their numbers are equally far ahead of their places."""
-    return max(Counter(number - place for place, number in enumerate(sorted(set(ping.lost_sequence)))).values())
+def _longest_loss(ping: Ping) -> int:
+    """Return the length of the longest run of lost pings. Within a run, sequence number minus index is constant."""
+    return max(Counter(number - index for index, number in enumerate(sorted(set(ping.lost_sequence)))).values())
 
 
 def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
-    """Return the answers before and after the lost pings, the late ones, and the begin of the series."""
+    """Return the replies around the lost pings, the late replies, and the first line of the series."""
     neighbours = {number + step for number in ping.lost_sequence[:4] for step in (-1, 1)}
     sources: list[Source] = [reply.source for reply in ping.replies if reply.sequence in neighbours]
     return quotes(incident, [*sources, *(reply.source for reply in ping.late), ping.source])
@@ -92,63 +92,75 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
 
     Other machines then most likely cannot reach it.  An interface with no other address is a valid setup.
     """
-    shared = {ip_of(address) for _, address in addresses(incident)}
+    cluster_addresses = {ip_of(address) for _, address in addresses(incident)}
     for resource, address in addresses(incident):
         for network in last_networks(incident):
-            held = network.holds(address)
-            if held is None or held.prefix is None or held.prefix >= _SINGLE_HOST[held.family]:
+            assigned = network.holds(address)
+            if assigned is None or assigned.prefix is None or assigned.prefix >= _SINGLE_HOST[assigned.family]:
                 continue
-            own = [
-                each for each in network.addresses if each.family == held.family and ip_of(each.address) not in shared
+            static_addresses = [
+                each
+                for each in network.addresses
+                if each.family == assigned.family and ip_of(each.address) not in cluster_addresses
             ]
-            nic = bare_name(held.interface)
-            same_interface = [each for each in own if bare_name(each.interface) == nic and each.scope != "link"]
-            if same_interface and not any(_is_in(address, other) for other in own):
-                yield _outside(incident, resource.id, network.node, held, same_interface)
+            nic = bare_name(assigned.interface)
+            same_interface = [
+                each for each in static_addresses if bare_name(each.interface) == nic and each.scope != "link"
+            ]
+            if same_interface and not any(_is_in_network_of(address, other) for other in static_addresses):
+                yield _outside_network_finding(incident, resource.id, network.node, assigned, same_interface)
 
 
-def _is_in(address: str, other: Address) -> bool:
+def _is_in_network_of(address: str, other: Address) -> bool:
     """Say whether an address is in the network of another one."""
     ip, network = ip_of(address), network_of(other.address, other.prefix)
     return ip is not None and network is not None and ip in network
 
 
-def _outside(incident: Incident, resource: str, node: str, held: Address, others: list[Address]) -> Finding:
+def _outside_network_finding(
+    incident: Incident, resource: str, node: str, assigned: Address, others: list[Address]
+) -> Finding:
     networks = listed(str(network_of(address.address, address.prefix)) for address in others)
-    meant = [text for text in _slips(held.address) if any(_is_in(text, address) for address in others)]
+    intended = [
+        text
+        for text in _typo_candidates(assigned.address)
+        if any(_is_in_network_of(text, address) for address in others)
+    ]
     return Finding(
-        severity="error" if meant else "warning",
-        confidence=LIKELY if meant else POSSIBLE,
+        severity="error" if intended else "warning",
+        confidence=LIKELY if intended else POSSIBLE,
         title=Phrase(
             "{resource} is most likely unreachable: {address} is up on {interface} of {node}, whose network is"
             " {networks}",
             resource=resource,
-            address=held.address,
-            interface=bare_name(held.interface),
+            address=assigned.address,
+            interface=bare_name(assigned.interface),
             node=node,
             networks=networks,
         ),
-        cause=(Phrase("This is most likely a typo for {address}. ", address=meant[0]) if len(meant) == 1 else "")
+        cause=(Phrase("This is most likely a typo for {address}. ", address=intended[0]) if len(intended) == 1 else "")
         + Phrase("The cluster finds the address on the interface, so it considers the resource healthy."),
         resource=resource,
         node=node,
-        evidence=quotes(incident, [held.source, *(address.source for address in others)]),
+        evidence=quotes(incident, [assigned.source, *(address.source for address in others)]),
         remedy=(
             (
-                Phrase("If {address} was meant, and no other machine has it, correct the address:", address=meant[0]),
-                *set_parameter(incident, resource, "ip", meant[0]),
+                Phrase(
+                    "If {address} was meant, and no other machine has it, correct the address:", address=intended[0]
+                ),
+                *set_parameter(incident, resource, "ip", intended[0]),
             )
-            if len(meant) == 1
+            if len(intended) == 1
             else (Phrase("Check which network the address belongs to."), networking.ADDRESSES)
         ),
         verify=(
             Phrase("From another machine:"),
-            networking.REACHABLE.given(ip=meant[0] if len(meant) == 1 else held.address),
+            networking.REACHABLE.given(ip=intended[0] if len(intended) == 1 else assigned.address),
         ),
     )
 
 
-def _slips(address: str) -> list[str]:
+def _typo_candidates(address: str) -> list[str]:
     """Return the addresses that differ from an IPv4 address by one missing, added or changed digit."""
     if ":" in address:
         return []

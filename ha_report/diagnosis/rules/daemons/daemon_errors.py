@@ -1,4 +1,4 @@
-"""Cluster daemons that do not start, end, or run with a fault, by their own error messages.
+"""Reports cluster daemons that fail to start, exit or malfunction, based on their own error messages.
 
 The messages are explained in `ha_report/knowledge/data/daemons/`.
 Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on latency; sbd(8), for the watchdog.
@@ -7,7 +7,7 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 from collections.abc import Iterator
 
 from ha_report.diagnosis.findings.fact_sentences import end_parts
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.investigation.deciding_line import companion_of
 from ha_report.diagnosis.investigation.network_cards import card_fault
@@ -33,11 +33,11 @@ from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_QUOTED = 4  # lines of each problem
-_OF_MEMBERS = ("corosync", "pacemakerd", "heartbeat")  # without them a node is no member
-_LATE = "sbd-disk-late"
+_MAX_QUOTED = 4  # lines of each problem
+_MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run
+_SBD_LATENCY_SYMPTOM = "sbd-disk-late"
 _TIMEOUT = when_used(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
-_REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
+_MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
 @rule("daemon-error", topic=Topic.MESSAGE)
@@ -51,16 +51,16 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
         if not _is_explained(incident, problem.names.get("resource")):
             finding = _finding(incident, problem)
             is_past = problem.symptom.down != FAULT and is_of_set_up(problem.last_us, set_up_us)
-            yield _of_set_up(finding) if is_past else _by_membership(incident, problem, finding)
+            yield _as_setup_notice(finding) if is_past else _adjust_for_membership(incident, problem, finding)
 
 
-def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
-    """Return a finding as over if its node is a member again; as a notice if it never left, or was only held up."""
+def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
+    """Mark a finding as over if its node has rejoined, or downgrade it to a notice if the node stayed online."""
     first, down = problem.events[0], problem.symptom.down
     member = membership_after(incident, problem.node, problem.last_us)
     if down != FAULT and (back_us := rejoined_after_boot(incident, problem.node, problem.last_us)):
         return finding._replace(claim=finding.claim._replace(over_us=back_us))
-    if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _OF_MEMBERS)):
+    if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _MEMBERSHIP_DAEMONS)):
         return finding
     has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
     if has_stayed or finding.severity != "error":
@@ -71,8 +71,8 @@ def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding)
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
 
 
-def _of_set_up(finding: Finding) -> Finding:
-    """Return a finding as a notice: the set-up during which it happened is finished."""
+def _as_setup_notice(finding: Finding) -> Finding:
+    """Downgrade a finding to a notice because it dates from the cluster's initial setup."""
     return finding._replace(
         severity="notice", title=Phrase("During setup: {title}", title=finding.title), remedy=(), verify=()
     )
@@ -97,15 +97,15 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
-    companions = [] if found.proof == CERTAIN else [*_companion(incident, problem)]
-    proof = (*problem.events[:_QUOTED], problem.events[-1], *problem.consequences[:_QUOTED], problem.restarted)
+    concurrent_errors = [] if found.proof == CERTAIN else [*_concurrent_error(incident, problem)]
+    proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
     draft = Finding(
         severity=problem.severity,
         confidence=found.proof,
         parts=(
             *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
-            *companions,
-            *_course(incident, problem),
+            *concurrent_errors,
+            *_history_parts(incident, problem),
         ),
         node=problem.node,
         resource=problem.names.get("resource"),
@@ -113,24 +113,26 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         time=utc(problem.first_us),
         evidence=(*quotes(incident, proof), *(watchdog[1:] if watchdog else ())),
     )
-    trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
-    leads = (
+    trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
+    first_steps = (
         Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
-        for each in companions
+        for each in concurrent_errors
     )
-    return investigated(incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(leads)), found)
+    return investigate_draft(
+        incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(first_steps)), found
+    )
 
 
-def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
-    """Yield the error of another program that began and ended with a lasting problem."""
+def _concurrent_error(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+    """Yield another program's error that began and ended together with the problem."""
     if line := companion_of(incident, problem.node, problem.first_us, problem.last_us):
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
         yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)
 
 
-def _course(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
-    """Yield how often it was reported, and when the node that it kept out was a member again."""
+def _history_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+    """Yield how often the problem was reported, and when the affected node rejoined."""
     if problem.last_us != problem.first_us:
         yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
     if problem.restarted is not None and problem.symptom.down != FAULT:
@@ -139,15 +141,18 @@ def _course(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
 
 
 def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
-    """Return what the watchdog did after the longest wait for a disk, and the line with its timeout; None if it is not known."""
-    if problem.symptom.id != _LATE:
+    """Compare sbd's longest disk latency with the watchdog timeout.
+
+    Return the clause and the timeout's line, or None.
+    """
+    if problem.symptom.id != _SBD_LATENCY_SYMPTOM:
         return None
     waits = [match for event in problem.events if (match := problem.symptom.pattern.search(event.text))]
     longest = max((int(match["seconds"]) for match in waits), default=0)
     for file in incident.inputs:
         if file.skipped is not None or problem.node not in (None, file.node or problem.node):
             continue
-        for line in incident.quotes.matching(Source(file.path, 1), _REACH, _TIMEOUT):
+        for line in incident.quotes.matching(Source(file.path, 1), _MAX_SEARCHED_LINES, _TIMEOUT):
             timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
             return _verdict(longest, timeout), line
     return None

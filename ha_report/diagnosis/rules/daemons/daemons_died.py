@@ -1,4 +1,4 @@
-"""Cluster daemons that crashed or were killed, also by an agent that had to unmount a file system which they used.
+"""Reports cluster daemons that crashed or were killed, including by an agent that was unmounting a file system.
 
 Sources: `pcmk_process_exit()` of pacemakerd, heartbeat.c for its clients; `get_pids()` and `signal_processes()` of
 heartbeat/Filesystem: with a bind mount of the root file system, these can be all processes of the node.
@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
@@ -37,7 +37,9 @@ from ha_report.translation import Phrase
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor connection", "Cannot execute now")
 # `crm_ipc_read()`, `mainloop_gio_callback()`, `cluster_connect_cfg()`, `pcmk_cpg_dispatch()`.
-_BROKE = when_used(r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected")
+_BROKEN_CONNECTION = when_used(
+    r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected"
+)
 _NUMBER = when_used(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
 _MOST_QUOTED = 8
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
@@ -52,24 +54,26 @@ def daemon_died(incident: Incident) -> Iterator[Finding]:
 
     A daemon that died when a partition ended is part of the finding on the partition.
     """
-    by_place: dict[tuple[str | None, str], list[Event]] = defaultdict(list)
+    by_node_and_daemon: dict[tuple[str | None, str], list[Event]] = defaultdict(list)
     for event in deaths(incident):
-        by_place[event.writer, (event.value or "a daemon").rsplit("/", 1)[-1]].append(event)
-    for (node, daemon), events in by_place.items():
-        if not _has_said_why(incident, daemon, events):
+        by_node_and_daemon[event.writer, (event.value or "a daemon").rsplit("/", 1)[-1]].append(event)
+    for (node, daemon), events in by_node_and_daemon.items():
+        if not _exited_with_known_error(incident, daemon, events):
             yield _finding(incident, node, daemon, events)
 
 
-def _has_said_why(incident: Incident, daemon: str, ends: list[Event]) -> bool:
+def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]) -> bool:
     """Say whether a daemon only exited by itself, each time with an error that daemon-error explains."""
     reports = [event for each in daemon_problems(incident) if each.symptom.down == DAEMON_DOWN for event in each.events]
-    said = {(each.writer, each.time_us // SECOND) for each in reports if each.program == daemon and each.time_us}
-    return all(end.kind == "daemon-respawned" and (end.writer, (end.time_us or 0) // SECOND) in said for end in ends)
+    reported_at = {(each.writer, each.time_us // SECOND) for each in reports if each.program == daemon and each.time_us}
+    return all(
+        end.kind == "daemon-respawned" and (end.writer, (end.time_us or 0) // SECOND) in reported_at for end in exits
+    )
 
 
 def _finding(incident: Incident, node: str | None, daemon: str, events: list[Event]) -> Finding:
     first = events[0]
-    # `events` have one line for a second, in which a daemon that fails at once is started many times.
+    # `events` holds one line per second, but a daemon that fails immediately is restarted many times a second.
     restarts = Counter(
         each.file for each in events_of(incident, first.kind) if (each.writer, each.value) == (node, first.value)
     )
@@ -77,16 +81,16 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
         max(len(events), *restarts.values()) if {each.kind for each in events} == {"daemon-respawned"} else len(events)
     )
     signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
-    again = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
+    related_events = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
-    hung, failed = _hung(incident, daemon, first), _not_executed(incident, daemon, first)
+    hung, failed = _hang_reports(incident, daemon, first), _not_executed(incident, daemon, first)
     losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][:1]
     effects = [
         *(failed_facts(incident)[failure] for failure in failed),
         *(loss.fact for loss in losses if loss.fact.id),
     ]
     return Finding(
-        confidence=CERTAIN if any(event.kind == "oom-kill" for event in again) else CAUSE_UNKNOWN,
+        confidence=CERTAIN if any(event.kind == "oom-kill" for event in related_events) else CAUSE_UNKNOWN,
         title=Phrase.counted(
             "{daemon} on {node} died{signal}",
             "{daemon} on {node} died{signal} {count} times",
@@ -95,25 +99,28 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             node=node or Phrase("a node"),
             signal=signal,
         ),
-        cause=Phrase.joined(_cause(node, daemon, again, hung)),
+        cause=Phrase.joined(_cause(node, daemon, related_events, hung)),
         parts=(
             *fact_parts(incident, effects, Aspect.IMPACT),
-            Part(Aspect.MEANING, Phrase.joined(_response(daemon, again))),
+            Part(Aspect.MEANING, Phrase.joined(_response(daemon, related_events))),
         ),
         node=node,
         time=utc(first.time_us),
-        evidence=joined(
-            quotes(incident, [*events[:3], *again[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)]),
+        evidence=merge_evidence(
+            quotes(
+                incident,
+                [*events[:3], *related_events[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)],
+            ),
             *(result_lines(incident, failure) for failure in failed),
             quotes(incident, (loss.departure.reports[0] for loss in losses)),
         ),
-        remedy=_find_out(incident, node, daemon, first.time_us),
+        remedy=_diagnostic_steps(incident, node, daemon, first.time_us),
         claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*effects)),
     )
 
 
-def _find_out(incident: Incident, node: str | None, daemon: str, time_us: int | None) -> tuple[str, ...]:
-    if has_kernel_log(incident, node, time_us):  # the finding quotes what it says of the daemon
+def _diagnostic_steps(incident: Incident, node: str | None, daemon: str, time_us: int | None) -> tuple[str, ...]:
+    if has_kernel_log(incident, node, time_us):  # the finding already quotes the kernel's messages
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=daemon)
         return step, system.CORE_FILES
     step = Phrase(
@@ -122,14 +129,14 @@ def _find_out(incident: Incident, node: str | None, daemon: str, time_us: int | 
     return step, system.CORE_FILES, kernel_log(incident, "", time_us)
 
 
-def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event]) -> Iterator[str]:
+def _cause(node: str | None, daemon: str, related_events: list[Event], hung: list[Event]) -> Iterator[str]:
     if daemon == COROSYNC:
         yield Phrase(
             "Pacemaker on {node} lost its connection to corosync. The log shows no clean"
             " shutdown of corosync: it crashed or was killed.",
             node=node or Phrase("the node"),
         )
-    if any(event.kind == "oom-kill" for event in again):
+    if any(event.kind == "oom-kill" for event in related_events):
         yield Phrase("The kernel killed it because the machine ran out of memory.")
     if hung:
         yield Phrase(
@@ -137,23 +144,23 @@ def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event])
         )
 
 
-def _response(daemon: str, again: list[Event]) -> Iterator[str]:
-    if any(event.kind == "daemon-given-up" for event in again):
+def _response(daemon: str, related_events: list[Event]) -> Iterator[str]:
+    if any(event.kind == "daemon-given-up" for event in related_events):
         yield Phrase("{daemon} exited too often, so the cluster stopped restarting it.", daemon=daemon)
-    elif any(event.kind == "daemon-respawned" for event in again):
+    elif any(event.kind == "daemon-respawned" for event in related_events):
         yield Phrase("{daemon} was restarted.", daemon=daemon)
 
 
-def _hung(incident: Incident, daemon: str, death: Event) -> list[Event]:
-    """Return the lines that the daemon did not answer before its death: pacemakerd then kills it."""
+def _hang_reports(incident: Incident, daemon: str, death: Event) -> list[Event]:
+    """Return the reports that the daemon was unresponsive before it died; pacemakerd kills such daemons."""
     reports = logged_during(incident, death.writer, (outage_of_daemon(death)[0], death.time_us or 0), "daemon-hung")
     return [event for event in reports if event.value == daemon]
 
 
 def _broken_connections(incident: Incident, death: Event) -> list[Event]:
     """Return the messages of the node's other daemons about broken connections at that time, each once."""
-    near = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
-    lines = {_NUMBER.sub("", event.text): event for event in reversed(near) if _BROKE.search(event.text)}
+    nearby = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
+    lines = {_NUMBER.sub("", event.text): event for event in reversed(nearby) if _BROKEN_CONNECTION.search(event.text)}
     return [*lines.values()][:_MOST_QUOTED]
 
 
@@ -172,23 +179,23 @@ def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure
 def killed_by_agent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
     signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]
-    hits = [(event, daemon, proof) for event in signals for daemon, proof in _daemons(incident, event)]
+    hits = [(event, daemon, proof) for event in signals for daemon, proof in _signalled_daemons(incident, event)]
     for resource, node in dict.fromkeys((event.resource or "", event.writer) for event, _, _ in hits):
         hits_of_agent = [hit for hit in hits if (hit[0].resource, hit[0].writer) == (resource, node)]
         yield _killed(incident, resource, hits_of_agent)
 
 
-def _daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | None]]:
+def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | None]]:
     """Yield the daemons among the processes that got the signal, by the command in the line or by what they logged."""
     if (command := _COMMAND.search(signal.text)) is not None:
         yield command["daemon"], None
         return
     numbers = {int(number) for number in re.findall(r"\d+", signal.value or "")}
     caught = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
-    near = incident.event_rows if signal.time_us is None else caught
+    nearby = incident.event_rows if signal.time_us is None else caught
     found = {
         event.program: event
-        for event in near
+        for event in nearby
         if event.pid in numbers and event.writer == signal.writer and event.program in _DAEMONS
     }
     yield from ((name or "", event) for name, event in found.items())

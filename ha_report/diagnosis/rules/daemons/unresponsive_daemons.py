@@ -18,7 +18,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
-# The beginnings of the names of the collected items whose commands need a daemon's answer.
+# For each daemon, the name prefixes of the collected items whose commands need it to respond.
 _ITEMS = {
     "pacemaker-based": ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate"),
     "pacemaker-fenced": ("fence_",),
@@ -34,15 +34,20 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     for node in collected_nodes(incident):
         if any(finding.node == node.name for finding in frozen):
             continue  # the other daemons wait for it
-        of_pacemaker = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
-        if has_stopped_cluster(incident, node.name) and any(name.startswith(of_pacemaker) for name in node.unanswered):
+        pacemaker_items = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
+        if has_stopped_cluster(incident, node.name) and any(
+            name.startswith(pacemaker_items) for name in node.unanswered
+        ):
             continue  # Pacemaker does not run there, so it is the host that is slow
         slow = tuple(f"{node.name}/{name}" for name in node.unanswered)
         if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in incident.snapshots):
-            continue  # a command that ran out of time had its answer: the host is slow
-        hung = {daemon: [name for name in node.unanswered if name.startswith(each)] for daemon, each in _ITEMS.items()}
+            continue  # a command that timed out still produced output, so the host is just slow
+        hung = {
+            daemon: [name for name in node.unanswered if name.startswith(prefixes)]
+            for daemon, prefixes in _ITEMS.items()
+        }
         if daemons := [daemon for daemon, items in hung.items() if items]:
-            yield _unanswering_finding(incident, node, daemons, [name for items in hung.values() for name in items])
+            yield _unresponsive_finding(incident, node, daemons, [name for items in hung.values() for name in items])
 
 
 def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
@@ -71,7 +76,7 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
     )
 
 
-def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
+def _unresponsive_finding(incident: Incident, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
     lines = [
         event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
     ]

@@ -1,4 +1,4 @@
-"""Fence devices that switch another machine than the one that is to be fenced."""
+"""Reports fence devices that power off the wrong machine."""
 
 from collections.abc import Iterator
 
@@ -27,19 +27,19 @@ def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):
         plugs = host_map(parameters_of(incident, device) or {})
-        if hit := next(_hits(incident, device, plugs), None):
+        if hit := next(_misdirected_fencings(incident, device, plugs), None):
             yield _finding(incident, device, plugs, *hit)
 
 
-def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
-    """Yield the results of fencing after which another node was gone, each with that loss."""
+def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
+    """Yield each successful fencing after which a different node was lost, together with that loss."""
     writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULTS)) if plugs else {}
     for victim, episode in episodes(incident).items() if writers else ():
         results = (each for node in writers for each in logged_during(incident, node, reset_span(episode), *_RESULTS))
-        near = [result for result in results if worked(result) or (result.rc == 0 and result.value == device)]
-        if victim.kind == "shutdown" or any(result.node == victim.node for result in near):
+        successes = [result for result in results if worked(result) or (result.rc == 0 and result.value == device)]
+        if victim.kind == "shutdown" or any(result.node == victim.node for result in successes):
             continue
-        for result in near:
+        for result in successes:
             if result.node and plugs.get(result.node) and plugs[result.node] in (victim.node, plugs.get(victim.node)):
                 yield result, victim
 
@@ -71,7 +71,7 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
 
 
 def _correction(incident: Incident, name: str, plugs: dict[str, str]) -> Iterator[str]:
-    """Yield the right map if the plugs are the names of the nodes, in another order."""
+    """Yield the steps to correct the map, with the exact value if the plugs are just the node names mixed up."""
     if set(plugs) == set(plugs.values()):
         yield Phrase(
             "Give each node the plug that matches its name. The cluster can then fence an unclean node at once:"

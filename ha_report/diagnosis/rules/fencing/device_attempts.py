@@ -1,9 +1,12 @@
-"""What each device answered when it failed to fence a node.  With fencing levels, the cluster tries several in turn."""
+"""Collects each device's response to a failed fencing.
+
+With fencing levels, the cluster tries several devices in turn.
+"""
 
 from typing import NamedTuple
 
-from ha_report.diagnosis.rules.fencing.fence_device_failures import answer_of, has_answer, type_for_tests
-from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON
+from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
+from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
@@ -20,7 +23,15 @@ from ha_report.translation import Phrase
 
 _TIMED_OUT = when_used(r"(?i)timed? ?out|timer expired")
 # Messages of the fencer that say no more than that the fencing failed.
-_EMPTY = ("done", "complete", "error", "failed", "error occurred", "agent returned error", "generic pacemaker error")
+_GENERIC_RESULTS = (
+    "done",
+    "complete",
+    "error",
+    "failed",
+    "error occurred",
+    "agent returned error",
+    "generic pacemaker error",
+)
 
 
 class DeviceAttempt(NamedTuple):
@@ -28,8 +39,8 @@ class DeviceAttempt(NamedTuple):
 
     fencing: Fencing
     device: str | None
-    answers: tuple[Event, ...]  # the fencer's lines on its results
-    failures: tuple[Failure, ...]  # of the device's own start or monitor
+    answers: tuple[Event, ...]  # the fencer's log lines with the device's results
+    failures: tuple[Failure, ...]  # failed starts and monitors of the device itself
     trouble: Trouble
     timed_out: bool
 
@@ -41,34 +52,38 @@ class DeviceAttempt(NamedTuple):
 
 def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
     """Return an attempt for each device that failed, in the order in which they were tried; one if no line names any."""
-    broken = [failure for failure in failures(incident) if failure.is_fence_device]
-    only_broken = broken[0].resource if len({failure.resource for failure in broken}) == 1 else None
+    device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
+    only_broken = device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
     devices = fencing.devices or [device_for(incident, fencing.node) or only_broken]
     return [
-        _attempt(incident, fencing, device, tuple(each for each in broken if device in (None, each.resource)))
+        _attempt(incident, fencing, device, tuple(each for each in device_failures if device in (None, each.resource)))
         for device in devices
     ]
 
 
-def _attempt(incident: Incident, fencing: Fencing, device: str | None, broken: tuple[Failure, ...]) -> DeviceAttempt:
+def _attempt(
+    incident: Incident, fencing: Fencing, device: str | None, device_failures: tuple[Failure, ...]
+) -> DeviceAttempt:
     answers, lines, timed_out = fencing.device_lines, fencing.agent_lines, fencing.timed_out
     if len(fencing.devices) > 1:
         answers = tuple(answer for answer in answers if answer.value == device)
-        lines = tuple(line for line in lines if _speaker(incident, fencing, line) == device)
+        lines = tuple(line for line in lines if _device_of_line(incident, fencing, line) == device)
         timed_out = any(_TIMED_OUT.search(answer.text) for answer in answers)
-    lines = lines or tuple(event for failure in broken for event in statements_of(incident, failure))
+    lines = lines or tuple(event for failure in device_failures for event in statements_of(incident, failure))
     writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
     reasons = [
-        *(failure.reason for failure in broken),
+        *(failure.reason for failure in device_failures),
         *(each.reason for each in fencing.results if fencing.only_listed),
     ]
     trouble = from_failures.trouble_of_fencing(incident, lines, device, writer, fencing.node, reasons)
-    if not (has_answer(incident, trouble) or broken or timed_out):
-        trouble = from_failures.trouble_of_fencing(incident, given_up(incident, fencing), device, writer, fencing.node)
-    return DeviceAttempt(fencing, device, answers, broken, trouble, timed_out)
+    if not (has_device_error(incident, trouble) or device_failures or timed_out):
+        trouble = from_failures.trouble_of_fencing(
+            incident, give_up_events(incident, fencing), device, writer, fencing.node
+        )
+    return DeviceAttempt(fencing, device, answers, device_failures, trouble, timed_out)
 
 
-def _speaker(incident: Incident, fencing: Fencing, line: Event) -> str | None:
+def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | None:
     """Return the device whose agent wrote a line.  Of several with the same agent, it is the one that answered next."""
     program = program_of(line)
     named = [name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))]
@@ -77,17 +92,17 @@ def _speaker(incident: Incident, fencing: Fencing, line: Event) -> str | None:
     answers = [
         each for each in fencing.device_lines if each.value in (named or fencing.devices) and each.writer == line.writer
     ]
-    of_process = (each for each in answers if line.pid and f"[{line.pid}]" in each.text)
+    same_process = (each for each in answers if line.pid and f"[{line.pid}]" in each.text)
     later = (
         each
         for each in answers
         if (each.line > line.line if each.file == line.file else time_or_end(each) >= time_or_end(line))
     )
-    answer = next(of_process, None) or next(later, None)
+    answer = next(same_process, None) or next(later, None)
     return answer.value if answer else None
 
 
-def given_up(incident: Incident, fencing: Fencing) -> list[Event]:
+def give_up_events(incident: Incident, fencing: Fencing) -> list[Event]:
     """Return the lines in which the controller gave up on a fencing."""
     failed = failure_of_fencing(incident, fencing)
     writers = dict.fromkeys(result.writer for result in fencing.results)
@@ -101,31 +116,32 @@ def given_up(incident: Incident, fencing: Fencing) -> list[Event]:
 
 def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
     """Return the reason that the cluster and the device give; None if there is none."""
-    device, fencing, reason = attempt.device, attempt.fencing, answer_of(attempt.trouble)
-    if device == PASSES_ON:
+    device, fencing, reason = attempt.device, attempt.fencing, device_error(attempt.trouble)
+    if device == CMAN_RELAY_AGENT:
         return Phrase("cman passed the request to Pacemaker, which reported an error")
     if reason is not None:
-        return _said_by(device, reason)
-    tests = type_for_tests(incident, device)
-    if tests:
+        return _quote_device(device, reason)
+    test_agent = test_only_agent_type(incident, device)
+    if test_agent:
         return Phrase(
-            "a fence device of type {agent} is meant for testing, and cannot fence a node that is down", agent=tests
+            "a fence device of type {agent} is meant for testing, and cannot fence a node that is down",
+            agent=test_agent,
         )
-    before = attempt.failed_before
-    if device and before is not None and not has_worked(incident, device):
+    earlier_failure = attempt.failed_before
+    if device and earlier_failure is not None and not has_worked(incident, device):
         return Phrase(
             "the {operation} of its fence device {device} had already failed",
             device=device,
-            operation=before.operation,
+            operation=earlier_failure.operation,
         )
     if attempt.timed_out:
         return Phrase("{device} did not finish in time", device=device or Phrase("the fence device"))
     reasons = [line.reason for line in fencing.results if fencing.only_listed]
     for words in (*reasons, *(line.status for line in attempt.answers)):
-        if words and words.lower() not in _EMPTY:
-            return _said_by(device, words)
+        if words and words.lower() not in _GENERIC_RESULTS:
+            return _quote_device(device, words)
     return Phrase("{device} failed", device=device) if device else None
 
 
-def _said_by(device: str | None, words: str) -> str:
+def _quote_device(device: str | None, words: str) -> str:
     return Phrase("{device} says: {words}", device=device, words=words) if device else words

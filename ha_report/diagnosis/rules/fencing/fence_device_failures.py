@@ -1,6 +1,6 @@
-"""Findings on fence devices themselves: a failed start, monitor or unfencing, or an agent's error without an operation.
+"""Reports faults of fence devices: a failed start, monitor or unfencing, or an agent's error outside any operation.
 
-Also what a device answered when it did not work, and how to repair it.
+Also extracts a device's error message, and provides the steps to repair it.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -9,10 +9,10 @@ from functools import partial
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, until_fenced
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
-from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import row_for
-from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
+from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, steps_in_pacemaker
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
@@ -43,12 +43,12 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
-_COMMAND_ABOVE = 12  # lines
+_COMMAND_SEARCH_LINES = 12  # lines above an agent's output to search for its command
 _AGENT = when_used(r"\bfence_[a-z]\w+")
-_HEAD = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
+_MESSAGE_PREFIX = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
 # Symptoms of a device that does not answer.
 _UNREACHABLE = ("fence-login", "fence-timed-out", "fence-board-no-state", "fence-ipmi-login")
-_LONGEST = 240  # characters of an agent's words in a title
+_MAX_MESSAGE_LENGTH = 240  # characters of an agent's words in a title
 # Return codes of cluster-glue's plugins (include/stonith/stonith.h); fence_legacy prints nothing else.
 _PLUGIN_ANSWERS = {
     1: Phrase("its configuration is wrong"),
@@ -66,34 +66,34 @@ def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Fin
     for related in related_failures(
         incident, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
-        yield from findings_on(incident, related, partial(_broken, incident))
+        yield from findings_on(incident, related, partial(_broken_device_finding, incident))
 
 
-def _broken(incident: Incident, failures: list[Failure]) -> Finding:
+def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
         if first.timed_out
         else Phrase("its agent returned {answer}", answer=return_code_text(first))
     )
-    words = first.reason or answer_of(trouble)
+    words = first.reason or device_error(trouble)
     slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     return Finding(
         confidence=CAUSE_UNKNOWN if words else LIKELY,
         title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
-        cause=_DISK_AWAY if slow_disk else "",
+        cause=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
-            *(_look_at_disks(incident, first) if slow_disk else repair(incident, first.resource)),
-            *clean_up(incident, failures),
+            *(_sbd_disk_steps(incident, first) if slow_disk else repair(incident, first.resource)),
+            *cleanup_steps(incident, failures),
         ),
     )
 
 
 def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
-    """Say whether nothing shows that a device has worked since: neither a start where it failed, nor a fencing."""
+    """Say whether a device may still be broken: it has neither restarted where it failed, nor fenced a node since."""
     last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
     later = during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
@@ -101,13 +101,13 @@ def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
-_DISK_AWAY = Phrase(
+_SBD_DISK_UNRESPONSIVE = Phrase(
     "The check reads every SBD disk, so it fails if even one does not respond: its path or its storage has failed or"
     " is slow. The sbd daemon itself keeps running as long as it can reach a majority of them."
 )
 
 
-def _look_at_disks(incident: Incident, failure: Failure) -> Iterator[str]:
+def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
     """Yield how to find the disk of SBD that does not answer."""
     yield Phrase("Check on {node} whether each SBD disk responds immediately:", node=failure.node or Phrase("the node"))
     parameters = parameters_of(incident, failure.resource) or {}
@@ -127,14 +127,14 @@ def errors_without_failure(incident: Incident) -> Iterator[Finding]:
         if program_of(event) not in known and not _worked_later(incident, event):
             groups.setdefault((program_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
-        yield from _statement(incident, program, node, lines)
+        yield from _agent_error_findings(incident, program, node, lines)
 
 
 def _with_command(incident: Incident, statement: Event) -> Event:
-    """Return what an agent printed on a terminal with its name, by the command a few lines above."""
+    """Add the agent's name to terminal output, taken from the command a few lines above."""
     if statement.kind != "fence-agent-output" or program_of(statement) is not None:
         return statement
-    above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_ABOVE, 0)
+    above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
     found = [match[0] for line in above if (match := _AGENT.search(line.text))]
     return statement._replace(value=found[-1]) if found else statement
 
@@ -150,12 +150,14 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
     )
 
 
-def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Iterator[Finding]:
+def _agent_error_findings(
+    incident: Incident, program: str | None, node: str | None, lines: list[Event]
+) -> Iterator[Finding]:
     device, request = _device_of(incident, program), _open_request(incident)
     trouble, target = from_failures.trouble_of_fencing(incident, lines, device, node), request and request.node
-    if not has_answer(incident, trouble):
+    if not has_device_error(incident, trouble):
         return
-    what = (
+    summary = (
         Phrase("{node} most likely could not be fenced", node=target)
         if request
         else _reporter(incident, device, program)
@@ -163,7 +165,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
     where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
 
     def title_for(why: str | None) -> str:
-        return Phrase("{title}{where}: {why}", title=what, where=where, why=why)
+        return Phrase("{title}{where}: {why}", title=summary, where=where, why=why)
 
     # A log with results of operations would also have the failure.
     complete = any(event.writer == node for event in events_of(incident, "operation-result"))
@@ -171,7 +173,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
     draft = Finding(
         severity="warning" if complete else "error",
         confidence=LIKELY,
-        title=title_for(answer_of(trouble)),
+        title=title_for(device_error(trouble)),
         parts=tuple(_without_result(incident, target)),
         resource=device,
         node=target or node,
@@ -205,7 +207,7 @@ def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
 
 
 def _open_request(incident: Incident) -> Event | None:
-    """Return the first request to fence the only node of which fencing was requested, if no result is known."""
+    """Return the first fencing request, if all requests are for one node and no result is known."""
     requests = [event for event in events_of(incident, "fencing-requested", "fencing-delegated") if event.node]
     if len({event.node for event in requests}) != 1 or fencings(incident):
         return None
@@ -225,21 +227,21 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
         reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
-        yield _without_access(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))
+        yield _unfencing_finding(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))
 
 
-def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Finding:
+def _unfencing_finding(incident: Incident, event: Event, trouble: Trouble) -> Finding:
     def title_for(why: str | None) -> str:
         return Phrase("{node} could not be unfenced: {why}", node=event.node, why=why)
 
-    what = Phrase(
+    summary = Phrase(
         "The fence device did not give {node} access to what it protects, such as shared disks.", node=event.node
     )
     impact = Phrase("The cluster will not start any resource there that needs this access.")
     draft = Finding(
         confidence=CAUSE_UNKNOWN,
-        title=title_for(answer_of(trouble) or event.reason),
-        parts=(Part(Aspect.CAUSE, what), Part(Aspect.MEANING, impact)),
+        title=title_for(device_error(trouble) or event.reason),
+        parts=(Part(Aspect.CAUSE, summary), Part(Aspect.MEANING, impact)),
         node=event.node,
         time=utc(event.time_us),
         evidence=quotes(incident, [event, *trouble.reports[:2]]),
@@ -249,26 +251,26 @@ def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Findi
     return with_explanation(incident, draft, trouble, title_for, ())
 
 
-def answer_of(trouble: Trouble) -> str | None:
+def device_error(trouble: Trouble) -> str | None:
     """Return the agent's clearest message, or the meaning of a plugin's return code."""
     found: list[str] = []
     for event in trouble.reports:
         if event.kind == "fencing-plugin-failed" and event.pid is not None:
             return _PLUGIN_ANSWERS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
-        text = _HEAD.sub("", words_of_agent(event)).rstrip(".")
+        text = _MESSAGE_PREFIX.sub("", words_of_agent(event)).rstrip(".")
         if text and not text.isdigit():
-            found.append(text if len(text) <= _LONGEST else f"{text[:_LONGEST]}...")
+            found.append(text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:_MAX_MESSAGE_LENGTH]}...")
     return clearest_message(found)
 
 
-def has_answer(incident: Incident, trouble: Trouble) -> bool:
+def has_device_error(incident: Incident, trouble: Trouble) -> bool:
     """Say whether a device gave any reason."""
-    return bool(answer_of(trouble) or row_for(incident, trouble))
+    return bool(device_error(trouble) or row_for(incident, trouble))
 
 
 def repair(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:
-    """Return the steps to repair a device whose answer no row knows, first those that change nothing."""
-    if device == PASSES_ON:
+    """Return generic repair steps for a device whose error matches no symptom, read-only steps first."""
+    if device == CMAN_RELAY_AGENT:
         return steps_in_pacemaker(incident)
     if device is None:
         first = Phrase(
@@ -284,20 +286,22 @@ def repair(incident: Incident, device: str | None, target: str | None = None) ->
 def with_explanation(
     incident: Incident, draft: Finding, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
 ) -> Finding:
-    """Return a finding with the explanation of a device's answer; `after` are the steps that follow the repair."""
-    which = Phrase("Find out which device it is, and replace DEVICE below with its name:")
-    frame = FindingFrame(title_for, () if trouble.resource else (which, fence_devices_now(incident)), tuple(after))
-    return investigated(incident, draft, trouble, frame)
+    """Investigate a device's error and complete the draft. `after` are the steps that follow the repair."""
+    identify_step = Phrase("Find out which device it is, and replace DEVICE below with its name:")
+    frame = FindingFrame(
+        title_for, () if trouble.resource else (identify_step, fence_devices_now(incident)), tuple(after)
+    )
+    return investigate_draft(incident, draft, trouble, frame)
 
 
-def type_for_tests(incident: Incident, device: str | None) -> str | None:
+def test_only_agent_type(incident: Incident, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
     types = {agent_type(agent_of(incident, name)) for name in ([device] if device else fence_devices(incident))}
     return next(iter(types), None) if types and types <= FOR_TESTS else None
 
 
 def lost_power(incident: Incident, trouble: Trouble, target: str) -> Iterator[str]:
-    """Yield a sentence if a management board worked earlier, and does not answer since its machine was lost."""
+    """Yield a sentence if a BMC worked earlier, but has not responded since its machine was lost."""
     device, found = trouble.resource, row_for(incident, trouble)
     if device is None or found is None or found.symptom.id not in _UNREACHABLE or not has_worked(incident, device):
         return

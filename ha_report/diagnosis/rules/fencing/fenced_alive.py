@@ -33,7 +33,13 @@ from ha_report.translation import Phrase
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))
-_TAKES_PART = ("fence-eligible", "fencing-requested", "fencing-delegated", "fencing-delayed", "fencing-device-result")
+_FENCING_ACTIVITY = (
+    "fence-eligible",
+    "fencing-requested",
+    "fencing-delegated",
+    "fencing-delayed",
+    "fencing-device-result",
+)
 
 
 @rule("fenced-alive", until_node_returns=True, repeats=True)
@@ -93,18 +99,20 @@ def _delay_corosync(incident: Incident) -> Iterator[str]:
         yield command.on(Phrase("each node"))
 
 
-def _ran_before(incident: Incident, event: Event) -> Event | None:
-    """Return the node's last line on its own fencing, if its cluster did not restart between that and the notification."""
-    own = logged_during(incident, event.writer, (0, event.time_us or 0), "stack-started", *_TAKES_PART)
-    last = next((each for each in reversed(own) if each.kind == "stack-started" or each.node == event.writer), None)
-    return last if event.writer and last and last.kind in _TAKES_PART else None
+def _last_activity(incident: Incident, event: Event) -> Event | None:
+    """Return the node's last log line about its own fencing, unless its cluster restarted before the notification."""
+    node_events = logged_during(incident, event.writer, (0, event.time_us or 0), "stack-started", *_FENCING_ACTIVITY)
+    last = next(
+        (each for each in reversed(node_events) if each.kind == "stack-started" or each.node == event.writer), None
+    )
+    return last if event.writer and last and last.kind in _FENCING_ACTIVITY else None
 
 
-def _storage_device(incident: Incident, event: Event, before: Event) -> str | None:
+def _storage_device(incident: Incident, event: Event, activity: Event) -> str | None:
     """Return the device if it only cuts a node off from the disks, by its agent or else by its name."""
     device = (
-        before.value
-        if before.kind in ("fence-eligible", "fencing-device-result")
+        activity.value
+        if activity.kind in ("fence-eligible", "fencing-device-result")
         else device_for(incident, event.writer or "")
     )
     if device is None:
@@ -115,8 +123,8 @@ def _storage_device(incident: Incident, event: Event, before: Event) -> str | No
 
 
 def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
-    node, before = event.writer or Phrase("a node"), _ran_before(incident, event)
-    storage = _storage_device(incident, event, before) if before else None
+    node, activity = event.writer or Phrase("a node"), _last_activity(incident, event)
+    storage = _storage_device(incident, event, activity) if activity else None
     start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
@@ -126,7 +134,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
             " notified",
             node=node,
         )
-        if before
+        if activity
         else Phrase(
             "{node} was running when it was notified that it had been fenced, and stopped its cluster services",
             node=node,
@@ -135,12 +143,12 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
             "The notification says that {by} fenced it.",
             by=event.value or Phrase("another node"),
         ),
-        parts=tuple(_parts(fencing, storage, kept_running=before is not None)),
+        parts=tuple(_parts(fencing, storage, kept_running=activity is not None)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [before, event, next(filter(worked, fencing.results), None) if fencing else None]),
-        remedy=(*_remedy(incident, node, storage), *start) if before else (*start, *_not_again(incident)),
-        verify=(*(uptime if before else ()), watch(incident)),
+        evidence=quotes(incident, [activity, event, next(filter(worked, fencing.results), None) if fencing else None]),
+        remedy=(*_remedy(incident, node, storage), *start) if activity else (*start, *_prevention_steps(incident)),
+        verify=(*(uptime if activity else ()), watch(incident)),
     )
 
 
@@ -184,7 +192,7 @@ def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]
         yield from try_fence_device(incident, device, node)
 
 
-def _not_again(incident: Incident) -> Iterator[str]:
+def _prevention_steps(incident: Incident) -> Iterator[str]:
     """Yield how to avoid a repeat, for each way in which the device may work."""
     yield Phrase("Check when the node last booted:")
     yield system.UPTIME

@@ -1,4 +1,4 @@
-"""Explains fencing that the cluster did not ask for itself: cman, DRBD, or an administrator who named no node.
+"""Explains failed fencing that was requested by cman or DRBD, or by an administrator for an unknown node.
 
 Sources: fencing/fence_pcmk of Pacemaker 1.1, which calls stonith_admin; `drbd_khelper()` of DRBD 8 and 9, which logs the exit code of a
 handler: the shell answers 126 for a program that cannot be run, and 127 for one that it does not find.
@@ -18,7 +18,7 @@ from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-PASSES_ON = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
+CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
 _NOT_FOUND = "127"
 
 
@@ -44,7 +44,7 @@ def broken_handlers(incident: Incident) -> list[Event]:
 
 
 def why_broken(event: Event) -> Phrase:
-    """Return the sentence on a handler that did not run."""
+    """Return the sentence that explains why a handler could not run."""
     if event.value == _NOT_FOUND:
         return Phrase(
             "DRBD on {node} could not run its fence-peer handler because the program was not found (exit code 127).",
@@ -62,8 +62,8 @@ def repair_handler() -> Iterator[str]:
     yield storage.DRBD_CONFIGURATION.given()
 
 
-def handlers_alone(incident: Incident) -> Iterator[Finding]:
-    """Yield the broken handlers where no failed fencing of the cluster has them in its finding."""
+def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
+    """Yield findings for broken fence-peer handlers that are not part of a failed fencing."""
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
     for event in broken_handlers(incident):
         yield Finding(
@@ -82,14 +82,14 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def is_stranger(incident: Incident, fencing: Fencing) -> bool:
-    """Say whether a status output, which lists all nodes, has none of the name that was to be fenced."""
+def targets_unknown_node(incident: Incident, fencing: Fencing) -> bool:
+    """Say whether an administrator tried to fence a node that the status output does not list."""
     has_status = any(snapshot.nodes and snapshot.format != "cib" for snapshot in incident.snapshots)
     return has_status and fencing.client is not None and not fencing.done and fencing.node not in known_nodes(incident)
 
 
 def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
-    """Return the finding that a name was to be fenced that no node has."""
+    """Return the finding for an attempt to fence a nonexistent node."""
     return Finding(
         severity="warning",
         confidence=CERTAIN,

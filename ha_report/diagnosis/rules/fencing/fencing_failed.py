@@ -14,26 +14,31 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of, until_fenced, with_reason
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.fencing.device_attempts import DeviceAttempt, device_attempts, given_up, stated_reason
+from ha_report.diagnosis.rules.fencing.device_attempts import (
+    DeviceAttempt,
+    device_attempts,
+    give_up_events,
+    stated_reason,
+)
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_devices,
     errors_without_failure,
-    has_answer,
+    has_device_error,
     lost_power,
     not_unfenced,
     repair,
-    type_for_tests,
+    test_only_agent_type,
     with_explanation,
 )
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
-    PASSES_ON,
+    CMAN_RELAY_AGENT,
+    broken_handler_findings,
     broken_handlers,
-    handlers_alone,
-    is_stranger,
     no_such_node,
     repair_handler,
+    targets_unknown_node,
     why_broken,
 )
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fencing_option
@@ -61,7 +66,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, findi
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-# Agents of a first level that is meant to fail: unless a crash dump is being saved, or a condition holds.
+# Agents for a first fencing level that is expected to fail, unless a crash dump is being saved or a heuristic passes.
 _MAY_FAIL = ("fence_kdump", "external/kdumpcheck", "fence_heuristics_ping")
 
 
@@ -72,10 +77,12 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     Until a lost node is fenced, the cluster cannot start its resources on other nodes.
     """
     covered: set[int] = set()
-    nodes = [each for each in fencings(incident) if _failure(incident, each) and (each.done or not each.no_device)]
-    strangers = [fencing for fencing in nodes if is_stranger(incident, fencing)]
-    yield from (no_such_node(incident, fencing) for fencing in strangers)
-    for fencing in [fencing for fencing in nodes if fencing not in strangers]:
+    failed_fencings = [
+        each for each in fencings(incident) if _failure(incident, each) and (each.done or not each.no_device)
+    ]
+    unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(incident, fencing)]
+    yield from (no_such_node(incident, fencing) for fencing in unknown_targets)
+    for fencing in [fencing for fencing in failed_fencings if fencing not in unknown_targets]:
         attempts = device_attempts(incident, fencing)
         finding = _not_fenced(incident, attempts)
         if finding.claim.over_us is None:
@@ -84,13 +91,13 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     yield from broken_devices(incident, covered)
     yield from _still_off(incident)
     yield from not_unfenced(incident)
-    if not any(_is_open(fencing) for fencing in nodes):
-        yield from handlers_alone(incident)
-    if not (nodes or events_of(incident, "unfencing-failed")):
+    if not any(_is_unresolved(fencing) for fencing in failed_fencings):
+        yield from broken_handler_findings(incident)
+    if not (failed_fencings or events_of(incident, "unfencing-failed")):
         yield from errors_without_failure(incident)
 
 
-def _is_open(fencing: Fencing) -> bool:
+def _is_unresolved(fencing: Fencing) -> bool:
     return not fencing.done and not fencing.only_listed
 
 
@@ -128,21 +135,21 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
 
 def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[Failure]:
     """Return the failed starts and monitors of the devices that were tried; of all devices, if none fenced the node."""
-    own = [failure for attempt in attempts for failure in attempt.failures]
+    tried_failures = [failure for attempt in attempts for failure in attempt.failures]
     others = (failure for failure in failures(incident) if failure.is_fence_device and not attempts[0].fencing.done)
-    return list(dict.fromkeys((*own, *others)))
+    return list(dict.fromkeys((*tried_failures, *others)))
 
 
 def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
     """Return the finding on a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
     failed = _failure(incident, fencing) or fact_of_fencing(incident, fencing)
-    verdicts = [_verdict(incident, attempt) for attempt in attempts]
-    finding = verdicts[0] if len(verdicts) == 1 else _of_levels(verdicts)
+    verdicts = [_device_finding(incident, attempt) for attempt in attempts]
+    finding = verdicts[0] if len(verdicts) == 1 else _combine_levels(verdicts)
     absence = absence_at(incident, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
     sources = [
-        *given_up(incident, fencing)[:1],
+        *give_up_events(incident, fencing)[:1],
         *fencing.results[:1],
         *([loss.reports[0], *loss.proof[:1]] if loss else []),
     ]
@@ -157,7 +164,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
         ),
         node=fencing.node,
         time=utc(fencing.begin_us),
-        evidence=(*joined(finding.evidence, quotes(incident, sources)), *joined(broken)),
+        evidence=(*merge_evidence(finding.evidence, quotes(incident, sources)), *merge_evidence(broken)),
         remedy=(
             *finding.remedy,
             *(step for step in _after_repair(incident, fencing, failed) if step not in finding.remedy),
@@ -166,11 +173,11 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
     )
 
 
-def _verdict(incident: Incident, attempt: DeviceAttempt) -> Finding:
+def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
     """Return why one device failed, and how to repair it.  The title is only the clause on the cause."""
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(incident, attempt)
-    is_for_tests = not has_answer(incident, trouble) and type_for_tests(incident, device)
-    after = tuple(_more_time(incident, attempt))
+    is_for_tests = not has_device_error(incident, trouble) and test_only_agent_type(incident, device)
+    after = tuple(_longer_timeout_steps(incident, attempt))
     draft = Finding(
         confidence=LIKELY if why is None or device is None else CERTAIN if is_for_tests else CAUSE_UNKNOWN,
         title=why or "",
@@ -184,7 +191,7 @@ def _verdict(incident: Incident, attempt: DeviceAttempt) -> Finding:
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
-    if device == PASSES_ON:
+    if device == CMAN_RELAY_AGENT:
         return draft
 
     def title_for(clause: str) -> str:
@@ -194,8 +201,8 @@ def _verdict(incident: Incident, attempt: DeviceAttempt) -> Finding:
     return verdict._replace(remedy=tuple(dict.fromkeys(verdict.remedy)))
 
 
-def _of_levels(verdicts: list[Finding]) -> Finding:
-    """Return the verdicts on several devices as one, in which each keeps its cause, its agent's words and its steps."""
+def _combine_levels(verdicts: list[Finding]) -> Finding:
+    """Combine the findings for several devices into one, keeping each device's cause, message and steps."""
     first, devices = verdicts[0], tuple(verdict.resource or "" for verdict in verdicts)
     causes = [
         Phrase("First, {why}.", why=first.title),
@@ -207,14 +214,14 @@ def _of_levels(verdicts: list[Finding]) -> Finding:
         ),
         title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),
-        parts=tuple(_with_speaker(part, verdict.resource) for verdict in verdicts for part in verdict.parts),
+        parts=tuple(_attributed_to(part, verdict.resource) for verdict in verdicts for part in verdict.parts),
         evidence=tuple(line for verdict in verdicts for line in verdict.evidence),
         remedy=tuple(step for verdict in verdicts for step in _for_device(verdict)),
         claim=first.claim._replace(resources=devices),
     )
 
 
-def _with_speaker(part: Part, device: str | None) -> Part:
+def _attributed_to(part: Part, device: str | None) -> Part:
     return (
         part._replace(sentence=Phrase("{device} says: {words}.", device=device, words=part.words))
         if part.words
@@ -238,7 +245,7 @@ def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:
 
 
 def _is_state_known(incident: Incident, name: str) -> bool:
-    """Say whether a status output lists the state of a node, which may be missing in a copied part."""
+    """Say whether a status output shows a node's state; an excerpt may omit it."""
     return any(node.name == name and node.state for node in incident.nodes)
 
 
@@ -251,19 +258,19 @@ def _history_of_device(incident: Incident, attempt: DeviceAttempt) -> Iterator[P
 
 
 def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
-    """Yield what else could not fence the node, who asked for it, and what waits for it."""
+    """Yield the other failed devices, who requested the fencing, and what is blocked until it succeeds."""
     fencing, tried = attempts[0].fencing, {failure for attempt in attempts for failure in attempt.failures}
     if others := listed(failure.resource for failure in _device_failures(incident, attempts) if failure not in tried):
         yield Part(Aspect.CAUSE, Phrase("These fence devices also failed: {devices}.", devices=others))
     if fencing.client:
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
-    for handler in broken_handlers(incident) if _is_open(fencing) else ():
+    for handler in broken_handlers(incident) if _is_unresolved(fencing) else ():
         yield Part(Aspect.CAUSE, why_broken(handler), quotes(incident, [handler]))
     if failed.occurrences == 1:  # else the impact says how often, and when
         yield from fact_parts(incident, [failed], Aspect.IMPACT)
     if failed.kind is FactKind.DEVICE_TRIED:
         yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
-    elif failed.lasts and attempts[0].device == PASSES_ON:
+    elif failed.lasts and attempts[0].device == CMAN_RELAY_AGENT:
         yield Part(
             Aspect.MEANING, Phrase("Until it succeeds, everything that needs DLM locks hangs, such as GFS2 and clvmd.")
         )
@@ -272,7 +279,7 @@ def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fa
         yield from [until_fenced(incident, fencing.node)] if is_needed else []
 
 
-def _more_time(incident: Incident, attempt: DeviceAttempt) -> Iterator[str]:
+def _longer_timeout_steps(incident: Incident, attempt: DeviceAttempt) -> Iterator[str]:
     if attempt.device and attempt.timed_out:
         yield Phrase("If it is merely slow, give it more time, and set stonith-timeout to more than that:")
         waited = fencing_option(incident, "timeout")[1] or ""
@@ -280,7 +287,7 @@ def _more_time(incident: Incident, attempt: DeviceAttempt) -> Iterator[str]:
 
 
 def _after_repair(incident: Incident, fencing: Fencing, failed: Fact) -> Iterator[str]:
-    if _is_open(fencing) and broken_handlers(incident):
+    if _is_unresolved(fencing) and broken_handlers(incident):
         yield from repair_handler()
     if failed.lasts:
         yield from fence_again(incident, fencing.node)

@@ -24,7 +24,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced
-from ha_report.diagnosis.findings.from_failures import clean_up, joined
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
@@ -64,12 +64,12 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_DEFINITION = 60  # lines of a resource in a configuration
-_MOST_DEVICES = 3  # that a finding names
+_DEFINITION_LINES = 60  # lines to search for a resource's definition
+_MOST_DEVICES = 3  # devices named in one finding
 _LOCK_MANAGERS = ("controld",)
-_ON_TOP = ("clvmd", "o2cb", "lvmlockd")
-_WAITS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
-_ITS_SYMPTOM = "dlm-needs-fencing"
+_DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")
+_DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
+_DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
 
 
 class UnusableDevice(NamedTuple):
@@ -77,7 +77,7 @@ class UnusableDevice(NamedTuple):
 
     why: str
     evidence: tuple[Evidence, ...]
-    remedy: tuple[str, ...]  # none: it is rightly for another node
+    remedy: tuple[str, ...]  # empty if the device is correctly configured for another node
 
 
 @rule("fencing-unconfigured")
@@ -124,7 +124,10 @@ def _has_started_any(incident: Incident) -> bool:
 
 
 def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
-    """Return the finding on a fencing that nothing waits for any longer.  It warns only if the next one would fail, too."""
+    """Return the finding for a failed fencing that is no longer pending.
+
+    It is a warning only if the next would fail too.
+    """
     failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MOST_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
@@ -135,7 +138,9 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
         cause=Phrase.joined(_cause([], unusable)),
         node=fencing.node,
         time=utc(fencing.begin_us),
-        evidence=joined(quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)),
+        evidence=merge_evidence(
+            quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
+        ),
         remedy=corrections or (tuple(add_fence_devices(incident)) if would_fail else ()),
         claim=Claim(facts=ids_of(failed), over_us=end_of_wait(incident, fencing)),
     )
@@ -144,23 +149,23 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
 def _cannot_fence(
     incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
-    none_at_all = proof is not None
+    has_no_devices = proof is not None
     failed, blocked = refused and fact_of_fencing(incident, refused), waiting_resources(incident, node)
-    silent = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
+    ineligible = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
     departure = next((departure for departure in reversed(departures(incident)) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
-    # By hand, of a node that nobody lost.
+    # A manual fencing of a node that was not lost is a test.
     tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
     unusable = _unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
-        confidence=CERTAIN if none_at_all else CAUSE_UNKNOWN if refused else LIKELY,
-        title=_title(node, none_at_all=none_at_all),
+        confidence=CERTAIN if has_no_devices else CAUSE_UNKNOWN if refused else LIKELY,
+        title=_title(node, has_no_devices=has_no_devices),
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
-        cause=Phrase.joined(_cause(silent, unusable)),
+        cause=Phrase.joined(_cause(ineligible, unusable)),
         parts=(
-            *(() if none_at_all or unusable else [_possible_causes(node)]),
+            *(() if has_no_devices or unusable else [_possible_causes(node)]),
             *fact_parts(incident, [failed] if failed and failed.occurrences == 1 else [], Aspect.IMPACT),
             Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with))
             if tested_with
@@ -168,15 +173,15 @@ def _cannot_fence(
         ),
         node=node,
         time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
-        evidence=joined(
-            quotes(incident, [*(refused.results[:2] if refused else ()), *silent[:2]]),
+        evidence=merge_evidence(
+            quotes(incident, [*(refused.results[:2] if refused else ()), *ineligible[:2]]),
             proof or (),
             (line for device in unusable for line in device.evidence),
             quotes(incident, departure.reports[:1] if departure else ()),
             line_of(incident, node, "UNCLEAN"),
         ),
         remedy=(
-            *(corrections or _remedy(incident, none_at_all=none_at_all)),
+            *(corrections or _remedy(incident, has_no_devices=has_no_devices)),
             *(() if tested_with else confirm_off(incident, node)),
         ),
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
@@ -184,15 +189,15 @@ def _cannot_fence(
     )
 
 
-def _title(node: str, *, none_at_all: bool) -> Phrase:
-    if none_at_all:
+def _title(node: str, *, has_no_devices: bool) -> Phrase:
+    if has_no_devices:
         return Phrase("{node} cannot be fenced: fencing is on, and no fence device is configured", node=node)
     return Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
 
 
-def _cause(silent: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
+def _cause(ineligible: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
     yield from (device.why + "." for device in unusable)
-    for event in silent[:2]:
+    for event in ineligible[:2]:
         yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
 
 
@@ -204,8 +209,8 @@ def _possible_causes(node: str) -> Part:
     return Part(Aspect.OPEN, reasons)
 
 
-def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
-    if none_at_all:
+def _remedy(incident: Incident, *, has_no_devices: bool) -> Iterator[str]:
+    if has_no_devices:
         yield from add_fence_devices(incident)
         return
     yield Phrase("Check which devices the cluster can use, and which of them should fence the node:")
@@ -256,7 +261,7 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
         ),
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped)),
-        evidence=joined(proof, quotes(incident, [source])),
+        evidence=merge_evidence(proof, quotes(incident, [source])),
         remedy=(*add_fence_devices(incident),),
         verify=(CHECK_CONFIGURATION,),
     )
@@ -264,7 +269,9 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
 
 def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
     """Return why each device cannot fence `node`, those to be corrected first; nothing if any may be able to."""
-    found = [_for_others(incident, name, node) or _disabled(incident, name, node) for name in fence_devices(incident)]
+    found = [
+        _excludes_node(incident, name, node) or _disabled(incident, name, node) for name in fence_devices(incident)
+    ]
     return sorted(filter(None, found), key=lambda device: not device.remedy) if all(found) else []
 
 
@@ -272,7 +279,7 @@ def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None
     if not is_disabled(incident, name) and history_of(incident).unwanted_now(name) != DISABLED:
         return None
     device = resource_of(incident, name)
-    configured = incident.quotes.around(device.source, 0, _DEFINITION) if device else []
+    configured = incident.quotes.around(device.source, 0, _DEFINITION_LINES) if device else []
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
         tuple(line for line in configured if "target-role" in line.text)[:1]
@@ -284,7 +291,7 @@ def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None
     )
 
 
-def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | None:
+def _excludes_node(incident: Incident, name: str, node: str) -> UnusableDevice | None:
     device = resource_of(incident, name)
     if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
         return None
@@ -303,12 +310,12 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
         show_resource(incident, name),
     )
     by_short_name = {known.partition(".")[0].lower(): known for known in known_nodes(incident)}
-    meant = [by_short_name.get(host.partition(".")[0].lower(), host) for host in hosts]
-    if lists == ["pcmk_host_list"] and node in meant:
+    intended = [by_short_name.get(host.partition(".")[0].lower(), host) for host in hosts]
+    if lists == ["pcmk_host_list"] and node in intended:
         step = Phrase(
             "Give {device} the names that the cluster uses. It can then fence {node} at once:", device=name, node=node
         )
-        correction = step, *set_parameter(incident, name, lists[0], " ".join(meant))
+        correction = step, *set_parameter(incident, name, lists[0], " ".join(intended))
     return UnusableDevice(
         Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
@@ -317,18 +324,24 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
 
 
 def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] | None) -> Iterator[Finding]:
-    """Yield that the lock manager failed because fencing is off, or because there is no fence device (`no_devices` proves it)."""
+    """Yield a finding if the lock manager failed because fencing is off or has no device (proved by `no_devices`)."""
     failed = [
-        failure for failure in failures(incident) if failure.agent_type in _LOCK_MANAGERS and _needs(incident, failure)
+        failure
+        for failure in failures(incident)
+        if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(incident, failure)
     ]
-    waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _WAITS]
+    waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
     refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
     # Its agent has no other reason to refuse a start, if no configuration says otherwise.
     is_implied = refused and not (no_devices or properties_of(incident))
     is_off = fencing_is_off(incident) or is_implied
     if not (failed or waiting) or not (is_off or no_devices):
         return
-    on_top = [failure for failure in failures(incident) if failure.agent_type in _ON_TOP and _fits(incident, failure)]
+    client_failures = [
+        failure
+        for failure in failures(incident)
+        if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(incident, failure)
+    ]
     names = list(dict.fromkeys(failure.resource for failure in failed))
     why = (
         Phrase("fencing is turned off, and the lock manager (DLM) needs it")
@@ -347,32 +360,34 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
             " manager does not start, or waits for a fencing that never comes."
         ),
-        parts=tuple(fact_parts(incident, (failed_facts(incident)[failure] for failure in on_top), Aspect.IMPACT)),
-        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *on_top)))),
+        parts=tuple(
+            fact_parts(incident, (failed_facts(incident)[failure] for failure in client_failures), Aspect.IMPACT)
+        ),
+        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *client_failures)))),
         resource=names[0] if names else None,
         time=utc(failed[0].time_us if failed else waiting[0].first_us),
-        evidence=joined(
+        evidence=merge_evidence(
             quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")])
             if is_off
             else no_devices or (),
-            (line for failure in (*failed, *on_top) for line in result_lines(incident, failure)),
+            (line for failure in (*failed, *client_failures) for line in result_lines(incident, failure)),
             quotes(incident, [problem.events[0] for problem in waiting]),
         ),
         remedy=(
             *(turn_on_fencing(incident) if is_off else add_fence_devices(incident)),
-            *(clean_up(incident, (*failed, *on_top)) if failed else ()),
+            *(cleanup_steps(incident, (*failed, *client_failures)) if failed else ()),
         ),
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
 
 
-def _needs(incident: Incident, failure: Failure) -> bool:
+def _requires_fencing(incident: Incident, failure: Failure) -> bool:
     allowed = (parameters_of(incident, failure.resource) or {}).get("allow_fencing_disabled", "").lower()
-    return allowed not in ("1", "true", "yes", "on") and _fits(incident, failure)
+    return allowed not in ("1", "true", "yes", "on") and _has_no_other_reason(incident, failure)
 
 
-def _fits(incident: Incident, failure: Failure) -> bool:
-    """Say whether no message of the agent names another reason."""
+def _has_no_other_reason(incident: Incident, failure: Failure) -> bool:
+    """Say whether missing fencing can explain a failure: the agent reports no other reason."""
     found = symptom_of_failure(incident, failure)
-    return found is None or found.symptom.restates or found.symptom.id == _ITS_SYMPTOM
+    return found is None or found.symptom.restates or found.symptom.id == _DLM_FENCING_SYMPTOM

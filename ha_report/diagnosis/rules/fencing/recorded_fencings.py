@@ -1,4 +1,4 @@
-"""Fencings that only a record shows: the history in a status, or the node's slot on the sbd disk.
+"""Reports fencings that appear in no log, only in the fencing history or in a node's slot on the sbd disk.
 
 Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
@@ -30,20 +30,20 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     With SBD_STARTMODE=clean, the node stays out until somebody has cleared its slot.  By default, sbd clears the slot
     when it starts, so the message shows only that the node has not rejoined.
     """
-    for node, held in held_slots(incident).items():
+    for node, slots in held_slots(incident).items():
         outside = outside_cluster(incident, node)
         if is_node_up(incident, node) is not True and (outside is None or sbd_refuses(incident, node) is not False):
-            yield _finding(incident, node, held)
+            yield _finding(incident, node, slots)
 
 
-def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
+def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     settings = sbd_settings(incident, node)
     refuses = sbd_refuses(incident, node)
     title = (
         Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
             node=node,
-            message=held[0].message,
+            message=slots[0].message,
         )
         if refuses
         else Phrase("{node} was fenced through the sbd disk and has not rejoined the cluster", node=node)
@@ -60,10 +60,10 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=title,
-        cause=Phrase.joined([Phrase("{sender} fenced it.", sender=held[0].sender or Phrase("Another node")), mode]),
+        cause=Phrase.joined([Phrase("{sender} fenced it.", sender=slots[0].sender or Phrase("Another node")), mode]),
         node=node,
-        evidence=quotes(incident, [*(slot.source for slot in held), *modes]),
-        remedy=tuple(_remedy(incident, node, held[0].sender, refuses=refuses)),
+        evidence=quotes(incident, [*(slot.source for slot in slots), *modes]),
+        remedy=tuple(_remedy(incident, node, slots[0].sender, refuses=refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
 
@@ -93,10 +93,10 @@ def fenced_without_log(incident: Incident) -> Iterator[Finding]:
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
         is_unlogged = fencing.only_listed and not any(file.logs(fencing.end_us) for file in incident.inputs)
         if fencing.done and is_recent and is_unlogged and is_node_up(incident, fencing.node):
-            yield _only_listed(incident, fencing)
+            yield _history_finding(incident, fencing)
 
 
-def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
+def _history_finding(incident: Incident, fencing: Fencing) -> Finding:
     fact = fact_of_fencing(incident, fencing)
     return Finding(
         severity="notice" if fencing.client else "warning",

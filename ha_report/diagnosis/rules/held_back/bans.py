@@ -1,4 +1,4 @@
-"""Resources that are kept from nodes: by the scheduler, and by the bans of manual moves, of DRBD and of old failures.
+"""Reports resources that are kept off nodes by the scheduler, or by bans from manual moves, DRBD or old failures.
 
 Sources: crm_resource(8), on --move and --ban; scripts/crm-fence-peer.sh of drbd-utils; Pacemaker Explained, on
 migration-threshold.
@@ -21,7 +21,7 @@ from ha_report.diagnosis.reason_chain.obstacles import (
     Obstacles,
     can_be_changed,
     is_by_design,
-    is_of_node,
+    is_node_state,
     is_stated,
     obstacles,
 )
@@ -62,33 +62,33 @@ _PROMOTED_ONLY = when_used(r"\b(?:Master|Promoted)\b")
 
 
 def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
-    """Yield why stopped resources may run on no node, those with the same reasons together.
+    """Yield findings for stopped resources that may run on no node, grouping those with the same reasons.
 
-    Of the resources that are `explained` by something else, only bans and bad health are told.
+    For resources that are already `explained`, only bans and bad node health are reported.
     """
     known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
     for first, waiting in roots_of(incident, stopped).items():
         for name in (first, *(tie.dependent for tie in waiting)):
-            found = known.get(first) or known.get(name)
-            if found is None or not can_be_changed(incident, found):
+            blocking = known.get(first) or known.get(name)
+            if blocking is None or not can_be_changed(incident, blocking):
                 continue
-            links = (link for root in found.roots for link in links_of(root))
+            links = (link for root in blocking.roots for link in links_of(root))
             if any(is_after_failure(link) and link.resource in failed for link in links):
-                continue  # the finding on that failure tells it
-            is_cause = is_user_service(incident, name) and not (found.is_after_failure and failed)
-            if (is_cause and name not in explained) or (is_stated(found) and not found.links):
-                key = tuple((root.kind, root.line, root.node) for root in found.roots)
-                groups.setdefault(key, (found, []))[1].append(name)
-    for found, names in groups.values():
-        yield finding_on_obstacles(incident, names, found)
+                continue  # the finding for that failure covers it
+            is_cause = is_user_service(incident, name) and not (blocking.is_after_failure and failed)
+            if (is_cause and name not in explained) or (is_stated(blocking) and not blocking.links):
+                key = tuple((root.kind, root.line, root.node) for root in blocking.roots)
+                groups.setdefault(key, (blocking, []))[1].append(name)
+    for blocking, names in groups.values():
+        yield finding_on_obstacles(incident, names, blocking)
 
 
-def finding_on_obstacles(incident: Incident, names: list[str], found: Obstacles) -> Finding:
-    """Return the finding whose title joins the stopped resources to the root of their chain."""
-    why, confidence = _summary(incident, found), CERTAIN if is_stated(found) else LIKELY
+def finding_on_obstacles(incident: Incident, names: list[str], blocking: Obstacles) -> Finding:
+    """Return a finding whose title names the stopped resources and the root cause."""
+    why, confidence = _summary(incident, blocking), CERTAIN if is_stated(blocking) else LIKELY
     sources: list[Source | None] = []
-    if found.roots[0].kind == "health":
+    if blocking.roots[0].kind == "health":
         sources.append(property_source(incident, "node-health-strategy"))
         if not properties_of(incident):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), LIKELY
@@ -97,53 +97,62 @@ def finding_on_obstacles(incident: Incident, names: list[str], found: Obstacles)
         names,
         why,
         "",
-        (*found.proof(incident), *quotes(incident, sources)),
-        found.remedy(incident),
+        (*blocking.proof(incident), *quotes(incident, sources)),
+        blocking.remedy(incident),
         confidence=confidence,
     )
-    return finding._replace(parts=found.parts(incident, why))
+    return finding._replace(parts=blocking.parts(incident, why))
 
 
-def _summary(incident: Incident, found: Obstacles) -> str:
+def _summary(incident: Incident, blocking: Obstacles) -> str:
     """Return the reasons as the end of a title."""
-    first, own = found.roots[0], [root for root in found.roots if not (is_of_node(root) or is_by_design(root))]
-    kinds, nodes = {root.kind for root in own}, listed(root.node or "" for root in own)
-    if clauses := root_clauses(own):
+    first, main_roots = (
+        blocking.roots[0],
+        [root for root in blocking.roots if not (is_node_state(root) or is_by_design(root))],
+    )
+    kinds, nodes = {root.kind for root in main_roots}, listed(root.node or "" for root in main_roots)
+    if clauses := root_clauses(main_roots):
         why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]
     elif kinds == {"opt-in"}:
         why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
-    elif kinds and kinds <= {*BANS} and not found.links:
+    elif kinds and kinds <= {*BANS} and not blocking.links:
         why = Phrase("banned from {nodes}", nodes=nodes)
     else:
         return first.text
-    absent = {root.node for root in found.roots if is_of_node(root)}
-    away = listed(
+    absent = {root.node for root in blocking.roots if is_node_state(root)}
+    absent_states = listed(
         state_of(node) for node in incident.nodes if node.name in absent and node.state not in (None, "online")
     )
-    return Phrase("{why}, and {others}", why=why, others=away) if away and len(why + away) <= _LONGEST_REASONS else why
+    return (
+        Phrase("{why}, and {others}", why=why, others=absent_states)
+        if absent_states and len(why + absent_states) <= _LONGEST_REASONS
+        else why
+    )
 
 
 def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a finding for each resource with constraints left by a manual move, except for the `explained` resources."""
     holders = {holder for name in explained if name for holder in name_and_parent_names(incident, name)}
-    left: dict[str, list[Constraint]] = {}
+    leftovers: dict[str, list[Constraint]] = {}
     for row in constraints(incident, "location"):
         if (row.id or "").startswith(LEFT_BY_MOVES) and row.node and row.resources and row.resources[0] not in holders:
-            left.setdefault(row.resources[0], []).append(row)
-    for name, rows in left.items():
-        away = listed(row.node or "" for row in rows if row.score in MINUS_INFINITY)
-        tied = listed(row.node or "" for row in rows if row.score not in MINUS_INFINITY)
-        what = [
-            *([Phrase("is banned from {nodes}", nodes=away)] if away else []),
-            *([Phrase("is pinned to {nodes}", nodes=tied)] if tied else []),
+            leftovers.setdefault(row.resources[0], []).append(row)
+    for name, rows in leftovers.items():
+        banned_from = listed(row.node or "" for row in rows if row.score in MINUS_INFINITY)
+        pinned_to = listed(row.node or "" for row in rows if row.score not in MINUS_INFINITY)
+        clauses = [
+            *([Phrase("is banned from {nodes}", nodes=banned_from)] if banned_from else []),
+            *([Phrase("is pinned to {nodes}", nodes=pinned_to)] if pinned_to else []),
         ]
         yield Finding(
             severity="warning" if any(_bans_where_it_runs(incident, name, row) for row in rows) else "notice",
             confidence=CERTAIN,
             title=Phrase(
-                "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
+                "{name} {what}, because of constraints that an earlier move left behind",
+                name=name,
+                what=listed(clauses),
             ),
-            cause=_effect_of(name, rows, is_banned=bool(away)),
+            cause=_effect_of(name, rows, is_banned=bool(banned_from)),
             resource=name,
             evidence=quotes(incident, [row.source for row in rows]),
             remedy=(
@@ -165,7 +174,7 @@ def _bans_where_it_runs(incident: Incident, name: str, row: Constraint) -> bool:
 
 
 def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
-    """Return what constraints do in future; a preference keeps a resource off no node."""
+    """Describe the future effect of the constraints. Unlike a ban, a preference excludes no node."""
     words = {"constraints": listed(row.id or row.text for row in rows), "name": name}
     if is_banned:
         return Phrase.counted(

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.reason_chain.origins import missing_votes
-from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
+from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_all_evidence
 from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of
@@ -37,17 +37,21 @@ from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_MOST_VOTERS = 3  # in a headline
+_MOST_VOTERS = 3  # missing voters named in a title
 _LOST = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
-_ENDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
+_WAIT_END_KINDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
 
 
 def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     """Yield that the cluster is stopped on all nodes, if the files of each node prove it."""
     nodes = known_nodes(incident)
-    ends = {node: away[0] for node in nodes if (away := absence_of(incident, node)) and _has_stopped(incident, away)}
-    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - of one node's log nothing follows for the cluster
+    ends = {
+        node: absence[0]
+        for node in nodes
+        if (absence := absence_of(incident, node)) and _has_stopped(incident, absence)
+    }
+    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - one node is not a cluster
         return
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     down = [name for name in stopped_everywhere(incident) if is_user_service(incident, name)]
@@ -93,7 +97,7 @@ def not_running(incident: Incident) -> Iterator[Finding]:
 
 
 def failed_before_quorum(incident: Incident) -> list[str]:
-    """Return the resources that are stopped after a failure, and that a missing quorum keeps down all the same."""
+    """Return the resources that stopped after a failure, but would stay down anyway for lack of quorum."""
     if not needs_quorum(incident):
         return []
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
@@ -101,9 +105,9 @@ def failed_before_quorum(incident: Incident) -> list[str]:
 
 
 def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) -> Iterator[Finding]:
-    """Yield that the last state is a partition without quorum, with the resources that are down because of it.
+    """Yield a finding if the last state is a partition without quorum, with the resources that are down as a result.
 
-    `failed` are those of them that had failed before.
+    `stopped` are the resources that did not fail, and `failed` those that failed before.
     """
     if not needs_quorum(incident):
         if not is_quorum_known(incident):
@@ -122,18 +126,18 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     else:
         votes, offline = _votes(incident), [node for node in missing if is_node_up(incident, node) is False]
         cause, remedy = Phrase.joined(_missing_votes(offline, votes)), tuple(_regain_quorum(incident, offline, votes))
-        why, device = _no_quorum(incident), _of_quorum_device(incident)
+        why, device = _no_quorum(incident), _quorum_device_reasons(incident)
         cause = Phrase.joined([cause, *(link.text + "." for link in device)])
         remedy += next((link.steps for link in reversed(device) if link.steps), ())
         lines += quotes(incident, [Source(link.file, link.line) for link in device if link.file and link.line])
         lines += quotes(incident, [votes.sources.get("total_votes") if votes else None])
         lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
     if failed:
-        again = Phrase(
+        earlier_failures = Phrase(
             "{resources} had failed earlier. Once quorum is back, see the findings below.",
             resources=abbreviated_list(failed),
         )
-        cause = Phrase.joined([cause, again])
+        cause = Phrase.joined([cause, earlier_failures])
     confidence = CERTAIN if lines else LIKELY
     if names := [*stopped, *failed]:
         yield not_started(incident, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
@@ -157,13 +161,13 @@ def _no_quorum(incident: Incident) -> Phrase:
     return Phrase("this partition has no quorum without {voters}", voters=listed(voters))
 
 
-def _of_quorum_device(incident: Incident) -> list[Reason]:
+def _quorum_device_reasons(incident: Incident) -> list[Reason]:
     """Return the chain from the quorum device's missing vote to what its daemon reports."""
     return [link for reason in missing_votes(incident) if reason.node is None for link in links_of(reason)]
 
 
 def _votes(incident: Incident) -> StackFacts | None:
-    """Return corosync's own status without quorum, if it has the votes."""
+    """Return corosync's latest inquorate status that includes vote counts."""
     known = reversed(stack_facts(incident))
     return next((each for each in known if each.quorate is False and each.expected_votes and each.total_votes), None)
 
@@ -201,13 +205,15 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     if not stopped or not up or any(not (node.state or "").startswith("standby") for node in up):
         return
     standby = [node.name for node in up]
-    away = [node.name for node in incident.nodes if node not in up and "offline" in (node.state or "").lower()]
-    outside = [node for node in away if outside_cluster(incident, node)]
+    offline_nodes = [node.name for node in incident.nodes if node not in up and "offline" in (node.state or "").lower()]
+    outside = [node for node in offline_nodes if outside_cluster(incident, node)]
     why = Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(standby), nodes=listed(standby))
-    if away:
-        offline = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(away), nodes=listed(away))
+    if offline_nodes:
+        offline = Phrase.counted(
+            "{nodes} is offline", "{nodes} are offline", len(offline_nodes), nodes=listed(offline_nodes)
+        )
         why = Phrase("{standby} and {offline}", standby=why, offline=offline)
-    lines: tuple[Evidence, ...] = tuple(line for node in [*standby, *away] for line in line_of(incident, node))
+    lines: tuple[Evidence, ...] = tuple(line for node in [*standby, *offline_nodes] for line in line_of(incident, node))
     finding = not_started(
         incident,
         stopped,
@@ -221,7 +227,10 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         ),
         node=standby[0],
     )
-    stated = (*_lasting_ids(incident, FactKind.STANDBY, standby), *_lasting_ids(incident, FactKind.ABSENT, away))
+    stated = (
+        *_lasting_ids(incident, FactKind.STANDBY, standby),
+        *_lasting_ids(incident, FactKind.ABSENT, offline_nodes),
+    )
     yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside), stated=stated))
 
 
@@ -231,7 +240,7 @@ def _lasting_ids(incident: Incident, kind: FactKind, nodes: Sequence[str]) -> li
 
 def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield that the cluster was told to stop all resources."""
-    if stopped and (lines := stop_of_all(incident)):
+    if stopped and (lines := stop_all_evidence(incident)):
         yield not_started(
             incident,
             stopped,
@@ -255,13 +264,13 @@ def _waits_for_members(incident: Incident) -> list[Event | Source]:
 
 
 def _waiting_events(incident: Incident) -> list[Event]:
-    """Return corosync's messages that it waits, without those of nodes that had quorum later or were stopped."""
+    """Return corosync's wait_for_all messages, except on nodes that later gained quorum or stopped."""
     return [event for event in events_of(incident, "quorum-waiting") if not _has_ended(incident, event)]
 
 
 def _has_ended(incident: Incident, waiting: Event) -> bool:
-    """Say whether a node logged the end of a wait after that line, which syslog may date with the same second."""
-    for end in reversed(events_of(incident, *_ENDS)):
+    """Say whether the node logged the end of its wait after `waiting`, possibly within the same second."""
+    for end in reversed(events_of(incident, *_WAIT_END_KINDS)):
         if end.writer == waiting.writer and end.value not in _LOST:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
             if is_next or (end.time_us or 0) > (waiting.time_us or 0):
@@ -272,7 +281,7 @@ def _has_ended(incident: Incident, waiting: Event) -> bool:
 def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
     """Return how to end the wait."""
     if missing and all(steps := [tuple(rejoin(incident, node)) for node in missing]):
-        return tuple(step for of_node in steps for step in of_node)
+        return tuple(step for node_steps in steps for step in node_steps)
     return (
         Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
         start_cluster(incident),
@@ -284,7 +293,7 @@ def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]
 
 
 def _nodes_that_wait(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes of which no more is known than that corosync waits there for the others."""
+    """Yield a finding for each node about which the files show only that corosync is waiting for the others."""
     last = {event.writer: event for event in _waiting_events(incident) if event.writer}
     for node, event in last.items():
         yield Finding(

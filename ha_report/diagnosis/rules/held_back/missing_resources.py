@@ -1,4 +1,4 @@
-"""Resources that are missing: a status does not list them, the configuration has lost them, or they have no replica.
+"""Reports missing resources: omitted from a status, lost from the configuration, or without a replica.
 
 Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
 """
@@ -49,7 +49,7 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
 
 
 def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield that the cluster has gone back to a version of its configuration that lacks resources which are down."""
+    """Yield a finding if resources are down because the cluster reverted to an older configuration without them."""
     if names := [name for name in stopped if name in vanished(incident)]:
         last, used = vanished(incident)[names[0]]
         words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}

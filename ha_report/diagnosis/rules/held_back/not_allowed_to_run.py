@@ -37,12 +37,12 @@ from ha_report.diagnosis.rules.held_back.missing_resources import (
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
-    ByHand,
+    ManualSetting,
     stopped_by_hand,
     unmanaged_by_configuration,
     unmanaged_running,
 )
-from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
+from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_nodes, unpromotable_replicas
 from ha_report.incident.cluster_config.constraint_graph import ConstraintEdge, constraints_on
 from ha_report.incident.cluster_config.lookups import is_user_service
@@ -81,13 +81,13 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
         yield from ended
         return
     stopped = _stopped(incident)
-    is_split = lacks_quorum_by_split(incident)  # which another rule reports, with these resources
-    found = [] if is_split else [*without_quorum(incident, stopped, failed_before_quorum(incident))]
-    found += [*no_node_may_run(incident, stopped), *all_kept_stopped(incident, stopped)]
-    found += lost_with_configuration(incident, stopped)
+    is_split = lacks_quorum_by_split(incident)  # another rule reports this, with these resources
+    findings = [] if is_split else [*without_quorum(incident, stopped, failed_before_quorum(incident))]
+    findings += [*no_node_may_run(incident, stopped), *all_kept_stopped(incident, stopped)]
+    findings += lost_with_configuration(incident, stopped)
     by_hand = [name for name in stopped if stopped_by_hand(incident, name) is not None]
-    waiting_for = by_hand if is_split or any(finding.severity == "error" for finding in found) else stopped
-    found += [
+    waiting_for = by_hand if is_split or any(finding.severity == "error" for finding in findings) else stopped
+    findings += [
         *nodes_in_standby(incident),
         *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
     ]
@@ -95,27 +95,27 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
     disabled = []
     for root, dependents in roots_of(incident, waiting_for).items():
         if (setting := stopped_by_hand(incident, root)) is not None:
-            disabled.append(_by_hand(incident, root, setting, dependents))
+            disabled.append(_disabled_finding(incident, root, setting, dependents))
         else:
             others += [root, *(tie.dependent for tie in dependents)]
-    found += [*_with_one_notice(disabled), *unmanaged_by_configuration(incident)]
+    findings += [*_merge_notices(disabled), *unmanaged_by_configuration(incident)]
     yield from _as_configured(incident)
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)
     yield from unpromotable_replicas(incident)
     yield from unhealthy_nodes(incident)
     yield from left_out_resources(incident)
-    explained = {finding.resource for finding in (*found, *disabled)}
-    found += waiting(incident, [name for name in waiting_for if name not in explained])
-    errors = [finding for finding in found if finding.severity == "error"]
-    told = {name for finding in errors for name in finding.claim.resources}
-    found += kept_from_all_nodes(incident, others, told)
-    found += [
-        *left_by_moves(incident, {finding.resource for finding in (*found, *disabled)}),
+    explained = {finding.resource for finding in (*findings, *disabled)}
+    findings += ticket_and_promotion_findings(incident, [name for name in waiting_for if name not in explained])
+    errors = [finding for finding in findings if finding.severity == "error"]
+    reported = {name for finding in errors for name in finding.claim.resources}
+    findings += kept_from_all_nodes(incident, others, reported)
+    findings += [
+        *left_by_moves(incident, {finding.resource for finding in (*findings, *disabled)}),
         *banned_by_failures(incident),
     ]
-    yield from (*found, *drbd_fence_constraints(incident, found))
-    if not is_split and not any(finding.resource for finding in found):
+    yield from (*findings, *drbd_fence_constraints(incident, findings))
+    if not is_split and not any(finding.resource for finding in findings):
         yield from _without_reason(incident, stopped)
 
 
@@ -129,7 +129,7 @@ def _stopped(incident: Incident) -> list[str]:
 
 
 def _as_configured(incident: Incident) -> Iterator[Finding]:
-    """Yield a notice for each schedule or ticket that keeps resources stopped as it is meant to."""
+    """Yield a notice for each schedule or ticket that intentionally keeps resources stopped."""
     roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(incident).items()}
     stopped = (name for name in roots if is_down_now(incident, name))
     for names in grouped(stopped, lambda name: roots[name].element).values():
@@ -150,24 +150,24 @@ def _as_configured(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
-    """Return the findings on disabled resources; those that keep nothing else down are told together."""
+def _merge_notices(disabled: list[Finding]) -> list[Finding]:
+    """Merge the notices about disabled resources into one, leaving errors separate."""
     notices = [finding for finding in disabled if finding.severity == "notice"]
     if len(notices) <= 1:
         return disabled
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
-    together = notices[0]._replace(
+    combined = notices[0]._replace(
         title=Phrase("{names} are stopped because target-role is Stopped", names=abbreviated_list(names)),
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
         remedy=(Phrase("Start the ones that should be running:"), *commands),
     )
-    return [*(finding for finding in disabled if finding not in notices), together]
+    return [*(finding for finding in disabled if finding not in notices), combined]
 
 
-def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[ConstraintEdge]) -> Finding:
+def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, ties: list[ConstraintEdge]) -> Finding:
     """Return the finding on a disabled resource: an error if others wait for it, or if nothing else runs."""
     dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
     names = [name, *(tie.dependent for tie in ties)]
@@ -181,11 +181,13 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Constrai
         why, cause = Phrase("{name}, which must run first, is stopped", name=name), Phrase.joined(sentences)
         evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
         return not_started(incident, [tie.dependent for tie in dependents], why, cause, evidence, setting.remedy)
-    served = {
+    service_names = {
         base_name(instance.id) for instance in incident.resources if is_user_service(incident, base_name(instance.id))
     }
-    is_at_rest = {node.state for node in incident.nodes} == {"maintenance"}  # which says more than any one resource
-    if not setting.is_disabled or (served <= set(stopped_everywhere(incident)) and not is_at_rest):
+    is_all_in_maintenance = {node.state for node in incident.nodes} == {
+        "maintenance"
+    }  # the maintenance finding matters more
+    if not setting.is_disabled or (service_names <= set(stopped_everywhere(incident)) and not is_all_in_maintenance):
         cause = Phrase("Somebody set this. No operation failed.")
         return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
@@ -208,7 +210,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Constrai
 
 def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
-    refused = [finding for name in stopped for finding in _nowhere(incident, name)]
+    refused = [finding for name in stopped for finding in _no_eligible_node(incident, name)]
     if refused or failures(incident) or warning_of_pcs(incident) or any(nodes_without_ping(incident)):
         yield from refused if not failures(incident) else ()
         return
@@ -218,7 +220,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         yield _waiting_for_fencing(incident, stopped, unclean)
         return
     is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
-    what = (
+    summary = (
         Phrase("Nothing is running: {resources} are stopped", resources=abbreviated_list(stopped))
         if is_everything and len(stopped) > 1
         else Phrase.counted(
@@ -229,7 +231,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     yield Finding(
         severity="error" if is_everything else "warning",
         confidence=LIKELY,
-        title=Phrase("{what}, though no operation is listed as failed", what=what),
+        title=Phrase("{what}, though no operation is listed as failed", what=summary),
         cause=cause,
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
@@ -243,7 +245,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
 
 
 def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
-    """Return what a status alone shows that can keep a resource stopped, and the line: a lock, or a revoked ticket."""
+    """Return a possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
     if lines := line_of(incident, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
     if lines := line_of(incident, "", ":", "revoked"):
@@ -256,7 +258,7 @@ def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ..
 
 
 def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
-    """Return the finding that nothing is started before nodes are fenced, which may still run it."""
+    """Return the finding that resources cannot start until the unclean nodes are fenced."""
     return not_started(
         incident,
         stopped,
@@ -275,29 +277,29 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
     )
 
 
-def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
+def _no_eligible_node(incident: Incident, name: str) -> Iterator[Finding]:
     """Yield a stopped resource for which the scheduler reports only that no node may run it."""
     events = [
         event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
     ]
     if not events or any(link.kind in _NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
         return
-    naming = constraints_on(incident, name)
+    related_constraints = constraints_on(incident, name)
     yield Finding(
         severity="warning",
-        confidence=LIKELY if naming else POSSIBLE,
+        confidence=LIKELY if related_constraints else POSSIBLE,
         title=Phrase("{name} is not started: no node is eligible to run it", name=name),
         cause=Phrase(
             "Nothing failed. These constraints refer to it: {constraints}.",
-            constraints=listed(constraint.id or constraint.text for constraint in naming),
+            constraints=listed(constraint.id or constraint.text for constraint in related_constraints),
         )
-        if naming
+        if related_constraints
         else Phrase(
             "Nothing failed. Utilization, or constraints of the resources that it depends on, may exclude every node."
         ),
         resource=name,
         time=utc(events[-1].time_us),
-        evidence=quotes(incident, [events[-1], *(constraint.source for constraint in naming[:6])]),
+        evidence=quotes(incident, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
         remedy=(
             Phrase("Check each node's score, and which constraint sets it. Then change that constraint:"),
             show_scores(incident),

@@ -48,7 +48,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
         evidence=(
             *quotes(incident, statement.sources if statement else ()),
             *line_of(incident, node, "tandby"),
-            *_attribute(incident, node),
+            *_standby_attribute_line(incident, node),
         ),
         remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
     )
@@ -82,7 +82,7 @@ def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator
     yield from node_command(incident, "unstandby", node)
 
 
-def _attribute(incident: Incident, node: str) -> tuple[Evidence, ...]:
+def _standby_attribute_line(incident: Incident, node: str) -> tuple[Evidence, ...]:
     """Return the line of the configuration that puts the node in standby."""
     for file in reversed(incident.facts):
         if isinstance(file.facts, Configuration) and file.facts.nodes.get(node, {}).get("standby") in TRUE:
@@ -94,18 +94,20 @@ def _attribute(incident: Incident, node: str) -> tuple[Evidence, ...]:
 def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
     nodes = [node.name for node in incident.nodes if (node.state or "").startswith("maintenance")]
-    whole = in_maintenance(incident)
+    is_cluster_wide = in_maintenance(incident)
     managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
-    if not nodes and not whole and not managed_off:
+    if not nodes and not is_cluster_wide and not managed_off:
         return
-    setting = ("maintenance-mode", "false") if whole else ("is-managed-default", "true") if managed_off else None
-    of_nodes = (command for node in nodes for command in node_command(incident, "unmaintenance", node))
-    end = set_property(incident, *setting) if setting else tuple(of_nodes)
+    setting = (
+        ("maintenance-mode", "false") if is_cluster_wide else ("is-managed-default", "true") if managed_off else None
+    )
+    node_commands = (command for node in nodes for command in node_command(incident, "unmaintenance", node))
+    end_commands = set_property(incident, *setting) if setting else tuple(node_commands)
     if dead := list(dead_services(incident)):
-        yield _died_unwatched(incident, dead, end)
+        yield _unnoticed_failure_finding(incident, dead, end_commands)
         return
     source = property_source(incident, "maintenance-mode", "is-managed-default")
-    down = stopped if whole or managed_off else []
+    down = stopped if is_cluster_wide or managed_off else []
     yield Finding(
         severity="error" if down else "notice",
         claim=Claim(resources=tuple(down)),
@@ -118,7 +120,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         )
         if down
         else Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
-        if whole or managed_off
+        if is_cluster_wide or managed_off
         else Phrase.counted(
             "{nodes} is in maintenance: nothing is started, stopped or recovered there",
             "{nodes} are in maintenance: nothing is started, stopped or recovered there",
@@ -138,12 +140,12 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         ),
         remedy=(
             Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
-            *end,
+            *end_commands,
         ),
     )
 
 
-def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str, ...]) -> Finding:
+def _unnoticed_failure_finding(incident: Incident, dead: list[DeadService], end_commands: tuple[str, ...]) -> Finding:
     """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
     return Finding(
         confidence=LIKELY,
@@ -168,6 +170,6 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
             Phrase(
                 "Once all maintenance work is finished, turn off maintenance mode. The cluster then restarts the service:"
             ),
-            *end,
+            *end_commands,
         ),
     )

@@ -1,4 +1,4 @@
-"""Builds findings on resources that the cluster does not start although nothing failed, and has what these rules share."""
+"""Shared code for the findings about resources that the cluster does not start although nothing failed."""
 
 from collections.abc import Sequence
 
@@ -69,11 +69,11 @@ def _headline(names: Sequence[str], why: str) -> str:
 
 def in_maintenance(incident: Incident) -> bool:
     """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
-    whole = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
-    return whole or bool(line_of(incident, "Resource management is DISABLED") and not stop_of_all(incident))
+    is_set = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
+    return is_set or bool(line_of(incident, "Resource management is DISABLED") and not stop_all_evidence(incident))
 
 
-def stop_of_all(incident: Incident) -> tuple[Evidence, ...]:
+def stop_all_evidence(incident: Incident) -> tuple[Evidence, ...]:
     """Return the lines that show stop-all-resources=true.
 
     crm_mon then has the same headline as in maintenance mode: `cluster_maint_mode_text()` in lib/pengine/pe_output.c.

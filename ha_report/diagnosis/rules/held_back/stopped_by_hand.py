@@ -1,9 +1,9 @@
 """Finds resources that an administrator disabled or unmanaged, in the configuration or a status output.
 
-Sources: Pacemaker Explained, on target-role and is-managed; `pe__common_output_text()` of Pacemaker's lib/pengine/native.c for
-the flags "disabled" and "unmanaged" in a status.
-A node then waits with its shutdown for good: pacemaker.service stays "deactivating".  Sources: `order_actions()` and
-"unrunnable stop" in lib/pacemaker/pcmk_sched_actions.c; `pcmk_shutdown_worker()` of pacemakerd.
+A running unmanaged resource can block a node's shutdown forever: pacemaker.service stays "deactivating".
+Sources: Pacemaker Explained, on target-role and is-managed; `pe__common_output_text()` in lib/pengine/native.c for the
+flags in a status; `order_actions()` and "unrunnable stop" in lib/pacemaker/pcmk_sched_actions.c;
+`pcmk_shutdown_worker()` of pacemakerd.
 """
 
 from collections.abc import Iterator
@@ -31,8 +31,8 @@ _STOPPING = when_used(
 )
 
 
-class ByHand(NamedTuple):
-    """A setting because of which the cluster does not run a resource."""
+class ManualSetting(NamedTuple):
+    """An administrator's setting that keeps a resource from running."""
 
     is_disabled: bool  # else it is not managed
     why: str
@@ -40,7 +40,7 @@ class ByHand(NamedTuple):
     remedy: tuple[str, ...]
 
 
-def stopped_by_hand(incident: Incident, name: str) -> ByHand | None:
+def stopped_by_hand(incident: Incident, name: str) -> ManualSetting | None:
     """Return the setting that keeps a resource down: its own, or that of its group or clone."""
     resource = resource_of(incident, name)
     for holder in (*([resource] if resource else []), *parents_of(incident, name)):
@@ -74,17 +74,17 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _by_status(incident: Incident, name: str) -> ByHand | None:
-    shown = [state for state in states_of(incident, name) if state.role == "Stopped"]
+def _by_status(incident: Incident, name: str) -> ManualSetting | None:
+    states = [state for state in states_of(incident, name) if state.role == "Stopped"]
     line = line_of(incident, name, "topped")
-    if shown and line and _DISABLED.search(line[0].text):
+    if states and line and _DISABLED.search(line[0].text):
         return _disabled(incident, name, line)
-    is_unmanaged = any(state.managed is False for state in shown) and not in_maintenance(incident)
+    is_unmanaged = any(state.managed is False for state in states) and not in_maintenance(incident)
     return _unmanaged(incident, name, line) if is_unmanaged else None
 
 
-def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ByHand:
-    return ByHand(
+def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+    return ManualSetting(
         is_disabled=True,
         why=Phrase("target-role of {resource} is Stopped", resource=holder),
         evidence=evidence,
@@ -92,8 +92,8 @@ def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -
     )
 
 
-def _unmanaged(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ByHand:
-    return ByHand(
+def _unmanaged(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+    return ManualSetting(
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
         evidence=evidence,
@@ -111,17 +111,19 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
     """Yield the running resources that are not managed: an error if something there waits for their stop."""
     if in_maintenance(incident):
         return
-    members = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
-    shown = [state for state in incident.resources if _is_left_alone(state) and state.node not in members]
-    stopping = _stopping(incident) if shown else ()
-    if not shown or (len(shown) == len([state for state in incident.resources if state.runs]) and not stopping):
+    maintenance_nodes = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
+    states = [
+        state for state in incident.resources if _is_running_unmanaged(state) and state.node not in maintenance_nodes
+    ]
+    stopping = _pending_stop_evidence(incident) if states else ()
+    if not states or (len(states) == len([state for state in incident.resources if state.runs]) and not stopping):
         return
-    names = list(dict.fromkeys(base_name(state.id) for state in shown))
-    nodes = listed(dict.fromkeys(state.node or "" for state in shown))
-    with_them = _earlier_in_groups(incident, names)
+    names = list(dict.fromkeys(base_name(state.id) for state in states))
+    nodes = listed(dict.fromkeys(state.node or "" for state in states))
+    blocked_members = _earlier_in_groups(incident, names)
     waits = Phrase(
         "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits forever.",
-        others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
+        others=Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else "",
     )
     yield Finding(
         severity="error" if stopping else "warning",
@@ -143,7 +145,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
             [Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]
         ),
         resource=names[0],
-        node=shown[0].node,
+        node=states[0].node,
         evidence=(*line_of(incident, names[0], "unmanaged"), *stopping),
         remedy=(
             Phrase(
@@ -159,12 +161,12 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
     )
 
 
-def _is_left_alone(state: ResourceState) -> bool:
+def _is_running_unmanaged(state: ResourceState) -> bool:
     return state.managed is False and state.role in RUNNING and not (state.failed or state.blocked) and bool(state.node)
 
 
 def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
-    """Return the members before them in their groups, which stop after them, by the configuration or the status."""
+    """Return the group members that precede `names`, and can therefore stop only after them."""
     holders = dict.fromkeys(state.parent for state in incident.resources if state.parent)
     groups = [
         *(parent.children for name in names for parent in parents_of(incident, name) if parent.kind == "group"),
@@ -178,8 +180,8 @@ def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
     return [name for name in dict.fromkeys(earlier) if name not in names]
 
 
-def _stopping(incident: Incident) -> tuple[Evidence, ...]:
-    """Return the proof that a node or resource is to be stopped and is not."""
+def _pending_stop_evidence(incident: Incident) -> tuple[Evidence, ...]:
+    """Return the evidence that the stop of a node or resource is pending."""
     ended = {event.writer for event in events_of(incident, "stack-stopped")}
     begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
     if begun:

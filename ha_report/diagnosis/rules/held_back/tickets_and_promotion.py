@@ -39,7 +39,7 @@ from ha_report.translation import Phrase
 _TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
-def waiting(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def ticket_and_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield why resources without any failure do not run, if the configuration and the state prove it."""
     forbidden = {finding.resource: finding for finding in _forbidden_promotions(incident, stopped)}
     yield from forbidden.values()
@@ -48,25 +48,25 @@ def waiting(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
 
 
 def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield the clones of which the CIB lets no running instance be promoted."""
-    for name, shown in _unpromoted_clones(incident).items():
+    """Yield findings for clones that have running instances, none of which the CIB allows to be promoted."""
+    for name, instances in _unpromoted_clones(incident).items():
         found = promotion_obstacles(incident, name)
         if found is None or (found.roots[0].kind == "no-promotion-score" and _has_other_cause(incident, name, found)):
             continue
-        following = [other for other in stopped if _follows(incident, other, shown[0].parent or name)]
+        dependents = [other for other in stopped if _follows(incident, other, instances[0].parent or name)]
         why = next(iter(root_clauses(found.roots[:1]) and root_clauses(found.roots)), found.roots[0].text)
         title = Phrase("No instance of {clone} is promoted: {why}", clone=name, why=why)
-        longer = title + _waiting_for_one(following)
-        is_meant = found.roots[0].kind == "not-to-be-promoted" and not following
+        full_title = title + _dependents_suffix(dependents)
+        is_intended = found.roots[0].kind == "not-to-be-promoted" and not dependents
         yield Finding(
-            severity="notice" if is_meant else "error",
+            severity="notice" if is_intended else "error",
             confidence=LIKELY,
-            title=longer if len(longer) <= LONGEST_HEADLINE else title,
+            title=full_title if len(full_title) <= LONGEST_HEADLINE else title,
             parts=found.parts(incident, title),
             resource=name,
-            claim=Claim(resources=(name, *following)),
+            claim=Claim(resources=(name, *dependents)),
             evidence=found.proof(incident),
-            remedy=(*found.remedy(incident), *_about_scores(incident, found)),
+            remedy=(*found.remedy(incident), *_promotion_score_steps(incident, found)),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
         )
 
@@ -78,7 +78,7 @@ def _has_other_cause(incident: Incident, name: str, found: Obstacles) -> bool:
     return is_unsettled or (has_failed and found.roots[0].value is None)
 
 
-def _about_scores(incident: Incident, found: Obstacles) -> Iterator[str]:
+def _promotion_score_steps(incident: Incident, found: Obstacles) -> Iterator[str]:
     if any(root.kind == "no-promotion-score" for root in found.roots):
         yield Phrase(
             "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack"
@@ -87,7 +87,7 @@ def _about_scores(incident: Incident, found: Obstacles) -> Iterator[str]:
         yield watch_attributes(incident)
 
 
-def _waiting_for_one(names: list[str]) -> str:
+def _dependents_suffix(names: list[str]) -> str:
     if not names:
         return ""
     return Phrase.counted(
@@ -96,9 +96,9 @@ def _waiting_for_one(names: list[str]) -> str:
 
 
 def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield the clones with running instances of which none is promoted, and the resources that wait for one.
+    """Yield findings for running clones without a promoted instance, with the resources that wait for one.
 
-    While a node waits to be fenced or joins, or quorum is missing, that is the finding.
+    Nothing is reported while quorum is missing, or a node is unclean or joining: other rules cover that.
     """
     states = {node.name: (node.state or "online").lower() for node in incident.nodes}
     if needs_quorum(incident) or not all(
@@ -107,26 +107,26 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         return
     offline = [name for name, state in states.items() if state.startswith("offline")]
     failed = {failure.resource for failure in failures(incident)}
-    for name, shown in _unpromoted_clones(incident).items():
+    for name, instances in _unpromoted_clones(incident).items():
         clone = next((resource for resource in parents_of(incident, name) if resource.kind != "group"), None)
         role = clone.meta.get("target-role", "").lower() if clone else ""
         if name in failed or role in ("slave", "unpromoted", "stopped"):
             continue
-        holder = clone.id if clone else shown[0].parent or name
-        if _is_bound_to_down(incident, {holder, name}, failed):
+        holder = clone.id if clone else instances[0].parent or name
+        if _is_colocated_with_stopped(incident, {holder, name}, failed):
             continue
-        following = [other for other in stopped if _follows(incident, other, holder)]
-        unrelated = stopped if not following and next(configurations(incident), None) is None else []
-        where = listed(instance.node for instance in shown if instance.node)
+        dependents = [other for other in stopped if _follows(incident, other, holder)]
+        unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
+        where = listed(instance.node for instance in instances if instance.node)
         locations = constraints_on(incident, name, "location")
-        bars = [row for row in locations if row.score in MINUS_INFINITY and is_of_promotion(row)]
+        bans = [row for row in locations if row.score in MINUS_INFINITY and is_of_promotion(row)]
         colocations = [row for row in constraints(incident, "colocation") if holder in row.resources]
         title = Phrase(
             "No instance of {clone} is promoted, although it is running on {nodes}",
             clone=_named(holder, name),
             nodes=where,
         )
-        also = Phrase.counted(
+        stopped_suffix = Phrase.counted(
             "; {resources} is stopped", "; {resources} are stopped", len(unrelated), resources=listed(unrelated)
         )
         cause = Phrase(
@@ -137,11 +137,11 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         )
         yield Finding(
             confidence=LIKELY,
-            title=title + _waiting_for_one(following) + (also if unrelated else ""),
-            cause=cause + _forbidden(bars) + _may_have_newer_data(offline),
+            title=title + _dependents_suffix(dependents) + (stopped_suffix if unrelated else ""),
+            cause=cause + _promotion_ban_sentence(bans) + _may_have_newer_data(offline),
             resource=name,
-            claim=Claim(resources=(name, *following)),
-            evidence=quotes(incident, [row.source for row in (*bars, clone, *colocations) if row]),
+            claim=Claim(resources=(name, *dependents)),
+            evidence=quotes(incident, [row.source for row in (*bans, clone, *colocations) if row]),
             remedy=(
                 Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
                 show_scores(incident),
@@ -151,25 +151,27 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         )
 
 
-def _is_bound_to_down(incident: Incident, names: set[str], failed: set[str]) -> bool:
-    """Say whether the clone may be promoted only beside a resource that failed or is banned, and is down."""
+def _is_colocated_with_stopped(incident: Incident, names: set[str], failed: set[str]) -> bool:
+    """Say whether the clone must be colocated with a resource that is down after a failure or ban."""
     colocations = (
         tie for tie in constraint_edges(incident) if tie.kind == "colocation" and tie.constraint and tie.is_mandatory
     )
-    beside = [tie.needed for tie in colocations if tie.dependent in names]
-    bound = {*beside, *(inner for name in beside for inner in primitives_in(incident, name))}
-    return any(is_down_now(incident, name) for name in bound & failed) or not bound.isdisjoint(not_listed(incident))
+    primaries = [tie.needed for tie in colocations if tie.dependent in names]
+    required = {*primaries, *(inner for name in primaries for inner in primitives_in(incident, name))}
+    return any(is_down_now(incident, name) for name in required & failed) or not required.isdisjoint(
+        not_listed(incident)
+    )
 
 
-def _forbidden(bars: list[Constraint]) -> str:
+def _promotion_ban_sentence(bans: list[Constraint]) -> str:
     """Return which constraints forbid a promotion; DRBD adds one while the other node may have newer data."""
-    if not bars:
+    if not bans:
         return ""
     text = Phrase(
         " {constraints} forbids it on some nodes.",
-        constraints=listed(constraint.id or constraint.text for constraint in bars),
+        constraints=listed(constraint.id or constraint.text for constraint in bans),
     )
-    if any((constraint.id or "").startswith(BY_DRBD) for constraint in bars):
+    if any((constraint.id or "").startswith(BY_DRBD) for constraint in bans):
         text += Phrase(
             " DRBD added that itself when it lost the other node, and removes it once the data is in sync again."
         )
@@ -196,15 +198,15 @@ def _unpromoted_clones(incident: Incident) -> dict[str, list[ResourceState]]:
         if instance.node and (
             instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(incident, instance.id))
         ):
-            found.setdefault(_name_of_all(instance), []).append(instance)
+            found.setdefault(_shared_name(instance), []).append(instance)
     return {
-        name: shown
-        for name, shown in found.items()
-        if not any(instance.role in PROMOTED for instance in shown) and name not in stopped_as_configured(incident)
+        name: instances
+        for name, instances in found.items()
+        if not any(instance.role in PROMOTED for instance in instances) and name not in stopped_as_configured(incident)
     }
 
 
-def _name_of_all(instance: ResourceState) -> str:
+def _shared_name(instance: ResourceState) -> str:
     """Return the name that all instances share; a status numbers the replicas of a bundle: "db-bundle-0"."""
     is_replica = instance.parent and re.fullmatch(rf"{re.escape(instance.parent)}-\d+", instance.id)
     return instance.parent if instance.parent and is_replica else base_name(instance.id)
@@ -213,12 +215,12 @@ def _name_of_all(instance: ResourceState) -> str:
 def _follows(incident: Incident, name: str, clone: str) -> bool:
     """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
     names = name_and_parent_names(incident, name)
-    of_roles = (
+    role_pairs = (
         {tie.dependent, tie.needed}
         for tie in constraint_edges(incident)
         if tie.kind == "colocation" and tie.is_role_specific
     )
-    return any(clone in pair and pair & names for pair in of_roles)
+    return any(clone in pair and pair & names for pair in role_pairs)
 
 
 def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]:

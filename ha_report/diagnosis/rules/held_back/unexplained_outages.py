@@ -1,4 +1,4 @@
-"""Services that are down at the end of the files, and that no other finding is about."""
+"""Reports services that are down at the end of the files and that no other finding explains."""
 
 from collections.abc import Iterator, Sequence
 

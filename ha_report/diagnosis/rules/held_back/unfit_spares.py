@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
-from ha_report.diagnosis.reason_chain.origins import followed, latest_answers
+from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
 from ha_report.incident.cluster_config.lookups import properties_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, base_name
@@ -19,22 +19,22 @@ from ha_report.translation import Phrase
 
 
 def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes whose health bans resources, unless the finding on an outage tells it."""
+    """Yield a finding for nodes whose health bans resources, unless an outage finding already reports them."""
     state = latest(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
     if state is None:
         return
     from ha_report.placement.reasons.limits import bad_health  # noqa: PLC0415 - few clusters use node health
 
-    told = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
+    reported = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
     bans = (each for each in state.placement.cluster.locations if each.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
-    if names := sorted(name for name, node in nodes.items() if node.online and name not in told):
+    if names := sorted(name for name, node in nodes.items() if node.online and name not in reported):
         subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
         yield _finding(incident, subject, [bad_health(nodes[name], "") for name in names])
 
 
 def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
-    """Yield the promoted resources of which each replica has a negative promotion score."""
+    """Yield findings for promoted resources whose replicas all have negative promotion scores."""
     for name in sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED}):
         replicas = [answer for answer in latest_answers(incident, name) if answer.role == "Unpromoted"]
         scores = [
@@ -50,7 +50,7 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
 
 
 def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
-    state, chains = latest(incident), tuple(followed(incident, reason) for reason in reasons)
+    state, chains = latest(incident), tuple(with_origins(incident, reason) for reason in reasons)
     found = Obstacles(state.file if state else "", chains, is_after_failure=False)
     title = Phrase("{subject}: {why}", subject=subject, why=root_clauses(chains)[0])
     return Finding(

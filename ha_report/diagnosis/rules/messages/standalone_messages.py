@@ -1,4 +1,4 @@
-"""Messages that report a problem, where nothing else is known and no recovery follows: what they mean.
+"""Explains a single problem message, when nothing else is known and no recovery follows it.
 
 What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
 """
@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.claims.subjects import is_unanswered
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, explained, hypothesis_of
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, apply_explanation, hypothesis_of
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
@@ -39,8 +39,16 @@ from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_QUOTED = 4
-_NAMED = ("writer", "node", "resource", "operation", "value", "reason", "status")  # fields of events that rows name
+_MAX_QUOTED = 4
+_PLACEHOLDER_FIELDS = (
+    "writer",
+    "node",
+    "resource",
+    "operation",
+    "value",
+    "reason",
+    "status",
+)  # event fields used as placeholders
 _LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
@@ -49,34 +57,34 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
     if not is_unanswered(incident, findings):
         return
-    told = {finding.node for finding in findings if finding.node and finding.time}
+    reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
     for row in lone_reports():
         if incident.snapshots and not row.beside_status:
             continue
         events = [
             event
             for event in events_of(incident, row.event or "")
-            if _is_meant(row, event) and _stands(incident, event)
+            if _matches_symptom(row, event) and _is_still_relevant(incident, event)
         ]
-        if row.severity != "error":  # a notice on what happened to the node knows more
-            events = [event for event in events if event.node not in told]
+        if row.severity != "error":  # an existing notice about the node is more specific
+            events = [event for event in events if event.node not in reported_nodes]
         if events:
             yield _finding(incident, row, events)
             return
 
 
-def meaning_of(incident: Incident, event: Event) -> Finding | None:
-    """Return what a message means by itself; None if no row knows it, or if other files or later lines know better."""
+def finding_for_message(incident: Incident, event: Event) -> Finding | None:
+    """Return the finding for a message on its own; None if it is unknown, or superseded by other files or later lines."""
     if incident.snapshots or any(configurations(incident)):
         return None
-    row = next((row for row in lone_reports() if row.event == event.kind and _is_meant(row, event)), None)
-    return _finding(incident, row, [event]) if row and _stands(incident, event) else None
+    row = next((row for row in lone_reports() if row.event == event.kind and _matches_symptom(row, event)), None)
+    return _finding(incident, row, [event]) if row and _is_still_relevant(incident, event) else None
 
 
-def _stands(incident: Incident, event: Event) -> bool:
+def _is_still_relevant(incident: Incident, event: Event) -> bool:
     if is_of_set_up(event.time_us, end_of_set_up(incident)) or (event.time_us is None and collected_nodes(incident)):
         return False
-    if is_about_other_unit(incident, event.program, event.text) and not _is_all_there_is(incident, event):
+    if is_about_other_unit(incident, event.program, event.text) and not _ends_log_without_cluster(incident, event):
         return False
     source = Source(event.file, event.line)
     return not (
@@ -85,12 +93,12 @@ def _stands(incident: Incident, event: Event) -> bool:
     )
 
 
-def _is_all_there_is(incident: Incident, event: Event) -> bool:
-    """Say whether the files end with an event, and have nothing of a cluster."""
+def _ends_log_without_cluster(incident: Incident, event: Event) -> bool:
+    """Say whether the event is at the end of the files, and they contain no cluster data."""
     return not (incident.snapshots or cluster_events(incident)) and is_at_the_end(incident, event.time_us)
 
 
-def _is_meant(row: Symptom, event: Event) -> bool:
+def _matches_symptom(row: Symptom, event: Event) -> bool:
     if row.values and event.value not in row.values:
         return False
     if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
@@ -100,16 +108,16 @@ def _is_meant(row: Symptom, event: Event) -> bool:
 
 def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
-    names = {name: str(value) for name in _NAMED if (value := getattr(event, name))}
+    names = {name: str(value) for name in _PLACEHOLDER_FIELDS if (value := getattr(event, name))}
     draft = Finding(
         severity=row.severity,
         confidence=LIKELY,
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
-        evidence=quotes(incident, events[:_QUOTED]),
+        evidence=quotes(incident, events[:_MAX_QUOTED]),
     )
-    trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_QUOTED], names)
+    trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
     explanation = explain(
         incident, trouble, hypothesis_of(draft), FoundSymptom(row, {}, agent_known=False, message=event.text)
     )
@@ -117,24 +125,24 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         explanation = explanation._replace(
             headline=explanation.cause.said and explanation.cause.said._replace(speaker="")
         )
-    finding = explained(incident, draft, explanation, FindingFrame())
+    finding = apply_explanation(incident, draft, explanation, FindingFrame())
     return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
 
 
 def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
-    """Return the finding with the constraints that a move or ban left behind, if the text has any of the resource."""
+    """Add any constraints left by a move or ban of the resource that appear in the pasted text."""
     lines = [line for text in pasted_text(incident).values() for line in text]
     found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
-    left = {name: line for name, line in found.items() if _is_for(name, finding.resource or "")}
-    if not left or finding.resource is None:
+    leftovers = {name: line for name, line in found.items() if _is_constraint_of(name, finding.resource or "")}
+    if not leftovers or finding.resource is None:
         return finding
     return finding._replace(
         cause=Phrase(
             "A command that moved or banned it left a constraint behind: {names}. Such a constraint stays in effect"
             " until it is removed.",
-            names=listed(left),
+            names=listed(leftovers),
         ),
-        evidence=(*finding.evidence, *left.values()),
+        evidence=(*finding.evidence, *leftovers.values()),
         remedy=(
             Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:"),
             clear_bans(incident, finding.resource),
@@ -143,6 +151,6 @@ def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
     )
 
 
-def _is_for(constraint: str, resource: str) -> bool:
+def _is_constraint_of(constraint: str, resource: str) -> bool:
     """Say whether an id such as "cli-ban-db-clone-on-red" is of a resource, or of its clone or group."""
     return re.search(rf"[-_]{re.escape(resource)}(?:-|$)", constraint) is not None

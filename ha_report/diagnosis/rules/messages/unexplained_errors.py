@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.diagnosis.claims.subjects import is_unanswered
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, also_relevant, investigated
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, also_relevant, investigate_draft
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.symptom_search import row_without_context
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.messages.standalone_messages import meaning_of
+from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.incident.history.later_recovery import cluster_recovered_after, end_of_set_up, has_worked, is_of_set_up
@@ -32,19 +32,19 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-# Beginnings of kinds for which there are other rules.
-_OF_OPERATIONS = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")
-_GRAVE = ("error", "crit")
+# Prefixes of the event kinds that other rules handle.
+_HANDLED_KIND_PREFIXES = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")
+_ERROR_LEVELS = ("error", "crit")
 _WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
 _SUBSYSTEM = when_used(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
-_SHOWN, _QUOTED = 6, 3  # errors in the proof, and in the text
-_LONGEST = 200  # characters of a message in a title
+_MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
+_MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _LEVELS = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = when_used(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
-class _Complaint(NamedTuple):
+class _ErrorGroup(NamedTuple):
     """All errors of a program on a node that differ only in their numbers."""
 
     first: PastedLine
@@ -58,22 +58,24 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
     Messages that healthy clusters log at a start or stop are left out.  If nothing else is found, the pasted errors of
     other programs count, too.
     """
-    complaints = _of_cluster(incident, _explained(incident, findings)) if _errors(incident) else []
+    error_groups = _cluster_errors(incident, _explained_messages(incident, findings)) if _errors(incident) else []
     if is_unanswered(incident, findings):
-        if known := row_without_context(_open(incident, complaints)):
-            yield _finding_of_row(incident, *known)
+        if known := row_without_context(_unresolved_lines(incident, error_groups)):
+            yield _symptom_finding(incident, *known)
             return
-        complaints = _with_pasted(incident, complaints)
-    if complaints:
-        finding, event = _finding(incident, complaints), complaints[0].first.event
-        meant = meaning_of(incident, event) if event and len(complaints) == 1 else None
-        yield meant._replace(symptom=None, claim=finding.claim) if meant else finding  # it still ranks as a quotation
-    elif not findings and (harmless := _only_errors(incident)):
-        yield _finding_of_harmless(incident, harmless)
+        error_groups = _with_pasted(incident, error_groups)
+    if error_groups:
+        finding, event = _finding(incident, error_groups), error_groups[0].first.event
+        known_finding = finding_for_message(incident, event) if event and len(error_groups) == 1 else None
+        yield (
+            known_finding._replace(symptom=None, claim=finding.claim) if known_finding else finding
+        )  # it still ranks as a quotation
+    elif not findings and (harmless := _selected_harmless_errors(incident)):
+        yield _harmless_finding(incident, harmless)
 
 
-def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
-    """Return the errors of daemons and agents whose shapes are not `covered`: the critical ones, the clearest, the most frequent."""
+def _cluster_errors(incident: Incident, covered: set[str]) -> list[_ErrorGroup]:
+    """Group the errors of daemons and agents that are not `covered`: critical first, then by clarity and frequency."""
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(incident)
     for event, shape in _errors(incident).items():
@@ -83,7 +85,7 @@ def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
     ranked = sorted(
         groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
     )
-    return [_Complaint(_line_of(events[0], key[0]), len(events)) for key, events in ranked]
+    return [_ErrorGroup(_line_of(events[0], key[0]), len(events)) for key, events in ranked]
 
 
 def _line_of(event: Event, writer: str | None) -> PastedLine:
@@ -92,36 +94,36 @@ def _line_of(event: Event, writer: str | None) -> PastedLine:
     return PastedLine(line, event.writer, writer, _message_of(event), True, clarity(event.text), agent, event)
 
 
-def _open(incident: Incident, complaints: Sequence[_Complaint]) -> list[PastedLine]:
-    """Return the lines after which the cluster did not recover; what succeeded is no problem."""
-    gathered = (each.first for each in complaints[:_SHOWN] if each.first.line.file in incident.gathered)
+def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -> list[PastedLine]:
+    """Return the error lines after which the cluster did not recover, except from resources with a logged result."""
+    gathered = (each.first for each in error_groups[:_MAX_EVIDENCE] if each.first.line.file in incident.gathered)
     lines = (
         line
         for line in gathered
         if not cluster_recovered_after(incident, line.source, line.event and line.event.time_us)
     )
-    answered = {base_name(event.resource) for event in events_with_results(incident) if event.resource}
-    # Plugins of fence devices do not say whose they are.
+    with_results = {base_name(event.resource) for event in events_with_results(incident) if event.resource}
+    # Fence plugins do not name the resource that they belong to.
     return [
         line
         for line in (*open_lines(incident), *lines)
-        if line.writer not in answered and not (answered and "/" in (line.writer or ""))
+        if line.writer not in with_results and not (with_results and "/" in (line.writer or ""))
     ]
 
 
-def _with_pasted(incident: Incident, complaints: list[_Complaint]) -> list[_Complaint]:
-    """Return the pasted errors if one is clearer than those of the cluster; without any error, the lesser complaints."""
+def _with_pasted(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
+    """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
     lines = [line for line in open_lines(incident) if line.is_sure]
-    others = [line for line in lines if not (line.event and _is_grave(line.event))]
-    if complaints and not (others and others[0].clarity > max(each.first.clarity for each in complaints)):
-        return complaints
+    others = [line for line in lines if not (line.event and _is_error(line.event))]
+    if error_groups and not (others and others[0].clarity > max(each.first.clarity for each in error_groups)):
+        return error_groups
     if not (lines or incident.snapshots or has_worked(incident)):
-        lines = sorted(filter(_is_complaint, open_lines(incident)), key=lambda line: -clarity(line.message))
-    return [_Complaint(line._replace(message=bare_message(line.message)), 1) for line in lines]
+        lines = sorted(filter(_is_warning, open_lines(incident)), key=lambda line: -clarity(line.message))
+    return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 
-def _is_complaint(line: PastedLine) -> bool:
-    """Say whether a program warns, a daemon speaks of trouble without a level, or an agent does so as mere information."""
+def _is_warning(line: PastedLine) -> bool:
+    """Say whether a line is a warning, or describes a problem without a level or at the level INFO."""
     if line.event and line.event.kind == "daemon-warning":
         return True
     if line.writer is None:
@@ -129,8 +131,8 @@ def _is_complaint(line: PastedLine) -> bool:
     return bool(_WARNING.search(line.line.text)) or ("INFO: " in line.line.text and is_complaint(line.message))
 
 
-def _only_errors(incident: Incident) -> list[Event]:
-    """Return the harmless errors if the cluster logged nothing else: somebody must have picked them."""
+def _selected_harmless_errors(incident: Incident) -> list[Event]:
+    """Return the harmless errors if the input contains nothing else: the user must have selected them."""
     errors = _errors(incident)
     if not errors or len(errors) < len(cluster_events(incident)) or incident.snapshots or incident.gathered:
         return []
@@ -139,7 +141,7 @@ def _only_errors(incident: Incident) -> list[Event]:
     return [event for event in errors if logged <= len(errors) and is_harmless(event.text)]
 
 
-def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
+def _harmless_finding(incident: Incident, events: list[Event]) -> Finding:
     """Return the answer for somebody who pasted only errors that name no cause."""
     return Finding(
         severity="notice",
@@ -148,15 +150,16 @@ def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
         cause=Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
         node=events[0].writer,
         time=utc(events[0].time_us),
-        evidence=quotes(incident, events[:_SHOWN]),
+        evidence=quotes(incident, events[:_MAX_EVIDENCE]),
         remedy=(Phrase("If something is down, give ha-report the full cluster log for that time."),),
     )
 
 
-def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
-    """Return the messages that findings quote, and those of failed operations, with their numbers replaced.
+def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[str]:
+    """Return the normalized messages that findings quote or that belong to failed operations.
 
-    The cluster's own errors on a failed resource are its reaction; so are the agent's other errors, once the cause is proved.
+    The cluster's errors about a failed resource count as explained. So do the agent's other errors, once the cause is
+    proved.
     """
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
     quoted |= {source for failure in failures(incident) for source in failure.sources}
@@ -167,15 +170,19 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
     subjects = {base_name(finding.resource or "") for finding in errors}
     solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == CERTAIN}
-    shapes = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
+    shapes = {_normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
     for event, shape in _errors(incident).items():
         is_reaction = base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
-        if is_reaction or Source(event.file, event.line) in quoted or _is_of_problem(event, rows.get(event.writer, [])):
+        if (
+            is_reaction
+            or Source(event.file, event.line) in quoted
+            or _belongs_to_symptom(event, rows.get(event.writer, []))
+        ):
             shapes.add(shape)
     return shapes
 
 
-def _is_of_problem(event: Event, reported: list[Symptom]) -> bool:
+def _belongs_to_symptom(event: Event, reported: list[Symptom]) -> bool:
     """Say whether a message is another wording of a symptom that is `reported` for its node, or follows from one."""
     known = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH]) if reported else None
     return known is not None and any(row is known[0] or explains(row, known[0]) for row in reported)
@@ -183,16 +190,18 @@ def _is_of_problem(event: Event, reported: list[Symptom]) -> bool:
 
 @per_incident
 def _errors(incident: Incident) -> dict[Event, str]:
-    """Return the errors of daemons and agents with their shapes, without reports on operations and fencing."""
-    errors = [event for event in filter(_is_grave, incident.event_rows) if not event.kind.startswith(_OF_OPERATIONS)]
+    """Map the errors of daemons and agents to their normalized text, except reports of operations and fencing."""
+    errors = [
+        event for event in filter(_is_error, incident.event_rows) if not event.kind.startswith(_HANDLED_KIND_PREFIXES)
+    ]
     distinct = {(event.kind, event.text): event for event in errors}
-    shapes = {key: _shape(event) for key, event in distinct.items()}
+    shapes = {key: _normalized(event) for key, event in distinct.items()}
     return {event: shapes[event.kind, event.text] for event in errors}
 
 
-def _is_grave(event: Event) -> bool:
+def _is_error(event: Event) -> bool:
     """Say whether a line is an error; a line that was copied without its header can begin with the level."""
-    return event.level in _GRAVE or (event.level is None and event.text.lstrip()[:7].lower().startswith(_LEVELS))
+    return event.level in _ERROR_LEVELS or (event.level is None and event.text.lstrip()[:7].lower().startswith(_LEVELS))
 
 
 def _message_of(event: Event) -> str:
@@ -203,7 +212,7 @@ def _message_of(event: Event) -> str:
     )
 
 
-def _shape(event: Event) -> str:
+def _normalized(event: Event) -> str:
     """Return the message with its numbers replaced, so that repeated messages are equal."""
     return _VARIABLE.sub("N", _message_of(event))
 
@@ -215,22 +224,22 @@ def _writer(line: PastedLine, unknown: str) -> str:
     return Phrase("{program} on {node}", program=writer, node=line.node) if line.node else writer
 
 
-def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
-    """Return the finding on errors of which nothing is known."""
-    first = complaints[0].first
+def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
+    """Return the finding for unrecognized errors."""
+    first = error_groups[0].first
     title = Phrase(
-        "{writer} reports: {words}", writer=_writer(first, Phrase("The log")), words=first.message[:_LONGEST]
+        "{writer} reports: {words}", writer=_writer(first, Phrase("The log")), words=first.message[:_MAX_MESSAGE_LENGTH]
     )
-    if len(complaints) > 1:
+    if len(error_groups) > 1:
         counted = Phrase.counted(
             "{first}; {count} other error has no known cause",
             "{first}; {count} other errors have no known cause",
-            len(complaints) - 1,
+            len(error_groups) - 1,
             first=title,
         )
         title = counted if len(counted) <= LONGEST_HEADLINE else title
-    whole = Phrase("The message: {words}.", words=first.message[:_LONGEST].rstrip("."))
-    others = (each.first for each in complaints[1:_QUOTED] if each.first.message != first.message)
+    full_message = Phrase("The message: {words}.", words=first.message[:_MAX_MESSAGE_LENGTH].rstrip("."))
+    others = (each.first for each in error_groups[1:_MAX_QUOTED] if each.first.message != first.message)
     return Finding(
         severity="warning",
         confidence=POSSIBLE,
@@ -238,16 +247,16 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
         title=title,
         cause=Phrase("ha-report does not know what these messages mean for the cluster."),
         parts=(
-            Part(Aspect.CAUSE, whole if len(title) > LONGEST_HEADLINE else ""),
+            Part(Aspect.CAUSE, full_message if len(title) > LONGEST_HEADLINE else ""),
             *(
                 also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(incident, [line.source]))
                 for line in others
             ),
-            *_how_often(complaints),
+            *_how_often(error_groups),
         ),
         node=first.node,
         time=utc(first.event and first.event.time_us),
-        evidence=quotes(incident, [each.first.source for each in complaints[:_SHOWN]]),
+        evidence=quotes(incident, [each.first.source for each in error_groups[:_MAX_EVIDENCE]]),
         remedy=(
             Phrase("Read the lines around them in the same log. The first error usually causes the others.")
             if first.line.file in incident.gathered or has_worked(incident)
@@ -258,23 +267,23 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
     )
 
 
-def _how_often(complaints: list[_Complaint]) -> Iterator[Part]:
-    is_dated = any(each.first.event and each.first.event.time_us for each in complaints)
-    if is_dated and (count := sum(each.times for each in complaints)) > 1:
+def _how_often(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
+    is_dated = any(each.first.event and each.first.event.time_us for each in error_groups)
+    if is_dated and (count := sum(each.times for each in error_groups)) > 1:
         sentence = Phrase.counted(
             "{count} line with an error from {programs}.",
             "{count} lines with errors from {programs}.",
             count,
-            programs=listed(filter(None, (each.first.writer for each in complaints))) or Phrase("unknown programs"),
+            programs=listed(filter(None, (each.first.writer for each in error_groups))) or Phrase("unknown programs"),
         )
         yield Part(Aspect.CAUSE, sentence)
 
 
-def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
-    """Return the finding on an error that a row of an agent knows, though no failed operation is known."""
+def _symptom_finding(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
+    """Return the finding for an error that matches an agent's symptom, although no failed operation is known."""
     draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(incident, [line.source]))
     writer = _writer(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
-    return investigated(
+    return investigate_draft(
         incident, draft, Trouble(TroubleKind.MESSAGE, None, line.node), frame, found._replace(agent_known=False)
     )

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
@@ -54,7 +54,7 @@ def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding
 
     `claimed` are the facts that findings on a ping target or a watched interface explain.
     """
-    isolated = list(_without_rings(incident))
+    isolated = list(_all_rings_faulty(incident))
     yield from isolated
     links = (
         fact
@@ -63,17 +63,22 @@ def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding
     )
     down = grouped((link for link in links if not _is_explained(incident, link)), lambda link: link.detail)
     silences = list(last_silences(incident))
-    cut = [each.report for each in silences if each.report.kind == "link-lost"]
-    if found := [_link_down(incident, same, cut) for same in down.values()] or list(_interface_down(incident)):
+    no_link_reports = [each.report for each in silences if each.report.kind == "link-lost"]
+    if found := [_link_down(incident, losses, no_link_reports) for losses in down.values()] or list(
+        _interface_down(incident)
+    ):
         yield from found
     else:
-        yield from [_no_link(incident, report) for report in cut] or [
+        yield from [_no_link(incident, report) for report in no_link_reports] or [
             _lost_token(incident, each) for each in silences[:1]
         ]
 
 
 def _is_explained(incident: Incident, link: Fact) -> bool:
-    """Say whether a link went down because a node left.  One without a time counts only if nothing else happened."""
+    """Say whether a node's departure explains a lost link.
+
+    An undated loss is explained by any departure or recovery.
+    """
     if link.time_us is not None:
         return is_part_of_departure(incident, link)
     others = events_of(incident, "node-left-unclean", "stack-stopping", "stack-stopped", "stack-started")
@@ -98,7 +103,7 @@ def _interface_down(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _without_rings(incident: Incident) -> Iterator[Finding]:
+def _all_rings_faulty(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
 
     The general message on the cluster is quoted, so that it gets no finding of its own.
@@ -155,7 +160,7 @@ def _lost_token(incident: Incident, silence: Silence) -> Finding:
         cause=Phrase("corosync stopped receiving anything from it."),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=joined(card.lines if card else (), quotes(incident, [event])),
+        evidence=merge_evidence(card.lines if card else (), quotes(incident, [event])),
         parts=(
             *(() if card else deciding_timeout(incident, event.writer)),
             *(fact_parts(incident, silence.fenced, Aspect.IMPACT) or [unknown]),
@@ -190,13 +195,16 @@ def _peer(incident: Incident, node_id: str) -> str:
     return node_names(incident).get(node_id) or label_of(node_id)
 
 
-def _link_down(incident: Incident, same: list[Fact], cut: list[Event]) -> Finding:
-    """Return the finding on one link or ring, which several nodes may have lost; `cut` are the reports that none is left."""
-    link = next((fact for fact in same if fact.lasts), same[-1])
-    shared = set.intersection(*({fact.node, *fact.others} for fact in same))
+def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
+    """Return the finding for one link or ring, which several nodes may have lost.
+
+    `no_link_reports` say that none is left.
+    """
+    link = next((fact for fact in losses if fact.lasts), losses[-1])
+    shared = set.intersection(*({fact.node, *fact.others} for fact in losses))
     node = name_of(shared.pop() or "") or link.node if len(shared) == 1 else link.node
     card = card_fault(incident, node, link.time_us)
-    last = [report for report in cut if link.lasts and report.writer == link.node][:1]
+    last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     return Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -208,19 +216,19 @@ def _link_down(incident: Incident, same: list[Fact], cut: list[Event]) -> Findin
         ),
         node=node,
         time=utc(link.time_us),
-        evidence=joined(
-            card.lines if card else (), quotes(incident, [*(fact.sources[0] for fact in (link, *same[:3])), *last])
+        evidence=merge_evidence(
+            card.lines if card else (), quotes(incident, [*(fact.sources[0] for fact in (link, *losses[:3])), *last])
         ),
         remedy=card.remedy
         if card
         else (Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)),
         verify=(LINKS,),
-        claim=Claim(facts=ids_of(link, *same), over_us=link.end.latest_us if link.end else None),
+        claim=Claim(facts=ids_of(link, *losses), over_us=link.end.latest_us if link.end else None),
     )
 
 
 def _ring_address(incident: Incident, links: list[Fact]) -> Iterator[Part]:
-    """Yield the address of a ring of corosync 1 or 2, which tells its interface."""
+    """Yield the address of a corosync 1 or 2 ring, which identifies its interface."""
     for link in links:
         reports = logged_during(incident, link.node, link.span, "link-state")
         if report := next((each for each in reports if each.value == "FAULTY" and each.reason == link.detail), None):
@@ -228,11 +236,11 @@ def _ring_address(incident: Incident, links: list[Fact]) -> Iterator[Part]:
 
 
 def watched_interfaces(incident: Incident) -> Iterator[Finding]:
-    """Yield that a node lost a network that ethmonitor watches, once for each interface that it gave up."""
+    """Yield a finding for each interface that ethmonitor declared down."""
     lines = (event for event in events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor")
     reports = distinct_events(each for each in lines if each.resource and each.time_us and _FAILED.search(each.text))
-    for own in grouped(reports, lambda event: (event.resource, event.writer)).values():
-        if error := next((event for event in own if event.kind == "agent-error"), None):
+    for group in grouped(reports, lambda event: (event.resource, event.writer)).values():
+        if error := next((event for event in group if event.kind == "agent-error"), None):
             yield _dead_interface(incident, error)
 
 
@@ -257,7 +265,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
         ),
         node=node,
         time=utc(time_us),
-        evidence=joined(quotes(incident, [error]), card.lines if card else ()),
+        evidence=merge_evidence(quotes(incident, [error]), card.lines if card else ()),
         claim=Claim(facts=ids_of(*links, *outages_from(incident, node, time_us))),
         remedy=(
             *(card.remedy if card else ()),
@@ -274,7 +282,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
 
 
 def planned_moves(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
-    """Yield what the scheduler decided about a node that had lost a network.  Only facts say what really moved."""
+    """Yield the moves that the scheduler planned after a node lost a network. They may not have been carried out."""
     if plans := plans_to_leave(incident, node, time_us):
         names = abbreviated_list(list(dict.fromkeys(plan.resource or "" for plan in plans)))
         sentence = Phrase(

@@ -1,4 +1,4 @@
-"""What in the settings of the nodes keeps them apart: corosync.conf, their addresses, their firewalls.
+"""Finds settings that keep nodes from reaching each other: in corosync.conf, their addresses or their firewalls.
 
 corosync logs nothing of these faults: it only receives no packets.  Source: corosync.conf(5).
 """
@@ -43,7 +43,7 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
     yield from _differences(incident, {node: facts for node, facts in files.items() if node})
     for network in last_networks(incident):
         if (facts := files.get(network.node) or files.get(None)) is not None:
-            yield from _own_addresses(incident, network, facts)
+            yield from _unusable_addresses(incident, network, facts)
     yield from _firewalls(incident, list(files.values()))
     yield from _closed_ports(incident, list(files.values()))
 
@@ -62,7 +62,7 @@ def _finding(incident: Incident, node: str | None, title: str, proof: list[Sourc
 
 
 def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
-    """Return what must be alike in all files, with its lines; the nodes by their names."""
+    """Return the settings that must match on all nodes, with their lines. Node entries are keyed by name."""
     settings = {
         name: (value, facts.sources.get(name, facts.source))
         for name, value in (_DEFAULTS | facts.shared_settings).items()
@@ -79,8 +79,10 @@ def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterato
     for name in dict.fromkeys(name for found in settings.values() for name in found):
         values = {node: found.get(name, (Phrase("not set"), files[node].source)) for node, found in settings.items()}
         if len({value for value, _ in values.values()}) > 1:
-            each = listed(Phrase("{value} on {node}", value=value, node=node) for node, (value, _) in values.items())
-            title = Phrase("corosync.conf differs between the nodes: {name} is {values}", name=name, values=each)
+            description = listed(
+                Phrase("{value} on {node}", value=value, node=node) for node, (value, _) in values.items()
+            )
+            title = Phrase("corosync.conf differs between the nodes: {name} is {values}", name=name, values=description)
             remedy = Phrase(
                 "Copy the correct file to all nodes. Then restart the cluster where it changed. This interrupts what runs there."
             )
@@ -88,8 +90,8 @@ def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterato
             return
 
 
-def _own_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
-    """Yield the addresses that corosync.conf gives a node, and that it cannot use."""
+def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
+    """Yield findings for a node's addresses in corosync.conf that it lacks, or whose interface is down."""
     down = {bare_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
     remedy = (
         Phrase("Compare the addresses on {node}:", node=network.node),
@@ -98,11 +100,11 @@ def _own_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) 
     )
     for member in facts.nodes:
         for address in filter(ip_of, member.addresses) if member.name == network.node and network.addresses else ():
-            held, words = network.holds(address), {"node": network.node, "address": address}
-            if held is None and network.is_whole:
+            assigned, words = network.holds(address), {"node": network.node, "address": address}
+            if assigned is None and network.is_whole:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
                 yield _finding(incident, network.node, title, [member.source], remedy)
-            elif held and (nic := down.get(bare_name(held.interface))) is not None:
+            elif assigned and (nic := down.get(bare_name(assigned.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
                 yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
 

@@ -7,9 +7,9 @@ the ping agent.
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
-from ha_report.diagnosis.advice.absent_nodes import look_at_stall, second_link
+from ha_report.diagnosis.advice.absent_nodes import second_link, stall_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, deciding_timeout
@@ -59,33 +59,38 @@ def network_link_lost(incident: Incident) -> Iterator[Finding]:
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):
         yield separate_clusters(incident, separated)
-    watched = [*_unreachable(incident), *watched_interfaces(incident)]
+    watched = [*_lost_ping_findings(incident), *watched_interfaces(incident)]
     yield from watched
     yield from links_down(incident, {fact for finding in watched for fact in finding.claim.facts})
     yield from _pauses(incident)
 
 
 def _cut_off(incident: Incident, partition: Partition) -> Finding:
-    """Return the finding on a split.  Of two equal sides neither was cut off, whichever won the race to fence the other."""
+    """Return the finding for a partition.
+
+    If the sides are equal, neither counts as cut off, whichever won the fence race.
+    """
     split, nodes = fact_of_partition(incident, partition), partition.cut_off or _nodes(partition)
     losses = [episodes(incident)[departure] for departure in partition.departures]
     absent = [each.fact for each in losses if each.absence and each.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
     still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
-    why = _cause_of_split(incident, partition, fact)
+    conclusion = _cause_of_split(incident, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
     sources = [*links_lost(incident, partition.begin_us)[:2], *paused(incident, partition)[:1], *reports]
-    return why._replace(
+    return conclusion._replace(
         confidence=CERTAIN if partition.cut_off else LIKELY,
-        parts=(*why.parts, *fact_parts(incident, links_of_split(incident, partition))),
-        node=why.node or next(iter(partition.cut_off), None),
+        parts=(*conclusion.parts, *fact_parts(incident, links_of_split(incident, partition))),
+        node=conclusion.node or next(iter(partition.cut_off), None),
         claim=Claim(
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
             facts=ids_of(fact, split, *(each.fact for each in losses), still_split),
         ),
         time=utc(partition.begin_us),
-        evidence=joined(why.evidence, quotes(incident, [*sources, property_source(incident, "no-quorum-policy")])),
+        evidence=merge_evidence(
+            conclusion.evidence, quotes(incident, [*sources, property_source(incident, "no-quorum-policy")])
+        ),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
@@ -97,7 +102,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
     if len(pauses) == 1 and (frozen := pauses[0].writer):
         seconds = milliseconds(pauses[0]) / SECOND_MS
         why = _frozen_text(frozen, 1, seconds)
-        steps = tuple(look_at_stall(incident, frozen, seconds))
+        steps = tuple(stall_steps(incident, frozen, seconds))
         return Finding(
             title=headline(incident, fact, why),
             cause=WHY_FROZEN,
@@ -135,7 +140,7 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
     return tuple(name for side in partition.sides for name in side)
 
 
-def _unreachable(incident: Incident) -> Iterator[Finding]:
+def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = banning_attributes(incident)
     changes = distinct_events(
@@ -146,14 +151,14 @@ def _unreachable(incident: Incident) -> Iterator[Finding]:
     losses: list[Event] = []
     back_us: dict[Event, int | None] = {}
     for event in changes:
-        place = event.node, event.reason
+        key = event.node, event.reason
         if event.value not in (None, "0"):
-            up.add(place)
-            if place in lost:
-                back_us[lost.pop(place)] = event.time_us
-        elif event.value == "0" and place not in lost and (place in up or _had_more(event, changes)):
-            up.discard(place)
-            lost[place] = event
+            up.add(key)
+            if key in lost:
+                back_us[lost.pop(key)] = event.time_us
+        elif event.value == "0" and key not in lost and (key in up or _was_above_zero(event, changes)):
+            up.discard(key)
+            lost[key] = event
             if event.reason not in banning:
                 losses.append(event)
     yield from (_lost_ping(incident, event, back_us.get(event)) for event in losses)
@@ -197,7 +202,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
     )
 
 
-def _had_more(event: Event, changes: list[Event]) -> bool:
+def _was_above_zero(event: Event, changes: list[Event]) -> bool:
     """Say whether the attribute was above 0 before, by the change itself or by that of another node."""
     return (" -> 0" in event.text and "(unset)" not in event.text and "(null)" not in event.text) or any(
         other.reason == event.reason and other.node != event.node and other.value not in (None, "0") for other in changes
@@ -240,12 +245,12 @@ def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Fin
 def _pauses(incident: Incident) -> Iterator[Finding]:
     """Yield the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
     reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
-    long = [event for event in reported if milliseconds(event) >= PAUSE_MS]
-    lost = departures(incident) if long else ()
+    long_pauses = [event for event in reported if milliseconds(event) >= PAUSE_MS]
+    lost = departures(incident) if long_pauses else ()
     stalls = (stalled_reporter(incident, each) or stall_of(incident, each.node, each.time_us) for each in lost)
-    known = {stall.node for stall in stalls if stall and stall.node}  # part of the finding on that loss
-    for node in dict.fromkeys(event.writer for event in long if event.writer not in known):
-        events = [event for event in long if event.writer == node]
+    known = {stall.node for stall in stalls if stall and stall.node}  # covered by the finding for that loss
+    for node in dict.fromkeys(event.writer for event in long_pauses if event.writer not in known):
+        events = [event for event in long_pauses if event.writer == node]
         seconds = max(map(milliseconds, events)) / SECOND_MS
         yield Finding(
             severity="warning",
@@ -256,7 +261,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             time=utc(events[0].time_us),
             evidence=quotes(incident, events[:4]),
             parts=deciding_timeout(incident, node),
-            remedy=tuple(look_at_stall(incident, node or Phrase("the node"), seconds)),
+            remedy=tuple(stall_steps(incident, node or Phrase("the node"), seconds)),
             references=("corosync.conf(5): token",),
         )
 

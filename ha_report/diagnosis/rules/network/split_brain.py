@@ -78,9 +78,9 @@ def split_brain(incident: Incident) -> Iterator[Finding]:
         yield separate_clusters(incident, separated)
 
 
-def _double_resources(incident: Incident, partition: Partition) -> list[str]:
+def _multiply_active(incident: Incident, partition: Partition) -> list[str]:
     """Return the resources that ran twice, addresses first."""
-    names = {stay.resource for stay, _ in doubles_during(incident, partition)}
+    names = {run.resource for run, _ in doubles_during(incident, partition)}
     return sorted(names, key=lambda name: (not _is_address(incident, name), name))
 
 
@@ -99,10 +99,10 @@ def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
 
 
 def _split(incident: Incident, partition: Partition) -> Finding:
-    names, split = _double_resources(incident, partition), fact_of_partition(incident, partition)
-    is_apart = reunion_us(incident, partition) is None
+    names, split = _multiply_active(incident, partition), fact_of_partition(incident, partition)
+    is_still_split = reunion_us(incident, partition) is None
     return Finding(
-        severity="warning" if not is_apart and is_stopped_on_all_nodes(incident) else "error",
+        severity="warning" if not is_still_split and is_stopped_on_all_nodes(incident) else "error",
         confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
         title=_split_title(incident, split, names),
         cause=Phrase.joined(_split_cause(incident, partition)),
@@ -112,7 +112,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
-            *(_join_sides(incident, partition, names) if is_apart else [Phrase("Repair the cluster network.")]),
+            *(_join_sides(incident, partition, names) if is_still_split else [Phrase("Repair the cluster network.")]),
             *second_link(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
@@ -153,21 +153,21 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield from distinct_events(event for event in proof if event.kind in ("second-dc", "node-returned"))[:2]
     yield from paused(incident, partition)[:1]
     yield from partition.active_twice_events[:2]
-    yield from [stay.source for pair in doubles_during(incident, partition)[:1] for stay in pair]
+    yield from [run.source for pair in doubles_during(incident, partition)[:1] for run in pair]
     yield property_source(incident, "fencing-enabled", "stonith-enabled")
     yield property_source(incident, "no-quorum-policy")
 
 
 def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
-    """Yield the steps; to stop one side is urgent, as the data of both differs more and more."""
-    given_up = (
+    """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
+    stopped_side = (
         Phrase("the node that you take down")
         if all(len(side) == 1 for side in partition.sides)
         else Phrase("each node on the side that you take down")
     )
     yield from _choose_side(incident, partition, names)
     yield Phrase("Stop the cluster on the other side. This interrupts what runs there:")
-    yield stop_cluster(incident, given_up)
+    yield stop_cluster(incident, stopped_side)
     yield from _find_fault(incident)
     yield Phrase(
         "Once the network is working again, save or merge what the stopped side has written since the split, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
@@ -177,11 +177,11 @@ def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> I
         if _starts_corosync(incident)
         else Phrase("Then start the cluster there:")
     )
-    yield start_cluster(incident).on(given_up)
+    yield start_cluster(incident).on(stopped_side)
 
 
 def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
-    """Yield how to choose the side that goes on, and which one clients reach, as far as the files show it."""
+    """Yield advice on which side to keep, and which side the clients probably reach."""
     yield Phrase(
         "Decide quickly which side to keep: both are running {names}, and their data is diverging. Keep the side that"
         " clients use, unless the other has newer data.",
@@ -244,7 +244,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
         ),
         node=separated.nodes[1],
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
-        evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_complaints(incident, separated)])),
+        evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_key_errors(incident, separated)])),
         remedy=tuple(_end_separation(incident, separated)),
         verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
@@ -261,7 +261,7 @@ def _why_separate(separated: SeparatedNodes) -> Phrase:
     return Phrase("each considers the other offline") if separated.mutual else Phrase("they cannot see each other")
 
 
-def _first_complaints(incident: Incident, separated: SeparatedNodes) -> list[Event]:
+def _first_key_errors(incident: Incident, separated: SeparatedNodes) -> list[Event]:
     """Return the line with which each node began to refuse packets, as it has the reason."""
     problems = daemon_problems(incident) if separated.refused else ()
     return [each.events[0] for each in problems if each.symptom.id == "corosync-keys-differ"]

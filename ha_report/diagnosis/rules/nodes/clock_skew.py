@@ -19,18 +19,23 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _MINUTE_S, _HOUR_S = 60, 3600
-_PAIR = 2
-_LEAST = 2  # pairs of lines that must agree
+_TWO_NODES = 2
+_MIN_SAMPLES = 2  # pairs of lines that must agree
 
 
 def _measured_skew(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes whose clock differs from that of most; of two nodes, from the one nearer to the collector's."""
+    """Yield the nodes whose clock differs from the median.
+
+    With two nodes, the one closer to the collector is the reference.
+    """
     clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
     offsets = list(clocks.values())
-    usual_s = sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
+    reference_s = (
+        sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _TWO_NODES else min(offsets, key=abs, default=0)
+    )
     for node, offset_s in clocks.items():
-        if abs(offset_s - usual_s) >= CLOCKS_DIFFER_S:
-            yield _clock_finding(incident, node, offset_s - usual_s)
+        if abs(offset_s - reference_s) >= CLOCKS_DIFFER_S:
+            yield _clock_finding(incident, node, offset_s - reference_s)
 
 
 def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float) -> Finding:
@@ -71,34 +76,34 @@ def _duration(seconds: float) -> str:
 
 
 def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes that did something earlier, or much later, by their own clock than the DC requested it."""
+    """Yield the nodes that, by their clock, began operations before the DC requested them, or much later."""
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
-    for request, done in _pairs(incident):
+    for request, done in _request_pairs(incident):
         pair, times = (request.writer or "", done.writer or ""), (request.time_us or 0, done.time_us or 0)
         if not between(joint_memberships(incident, *pair), *sorted(times)):  # else the operation had another request
             differences[pair].append(times[1] - times[0])
             lines.setdefault(pair, (request, done))
-    for (dc, node), of_pair in differences.items():
-        of_pair.sort()
-        middle = (of_pair[(len(of_pair) - 1) // 2] + of_pair[len(of_pair) // 2]) / 2  # `statistics` is slow to load
+    for (dc, node), offsets in differences.items():
+        offsets.sort()
+        median = (offsets[(len(offsets) - 1) // 2] + offsets[len(offsets) // 2]) / 2  # `statistics` is slow to load
         is_ahead = (
-            min(of_pair) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
-        )  # or only slow
-        if len(of_pair) >= _LEAST and (middle < -CLOCK_SKEW or is_ahead):
-            clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
+            min(offsets) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
+        )  # if both directions lag, the nodes are just slow
+        if len(offsets) >= _MIN_SAMPLES and (median < -CLOCK_SKEW or is_ahead):
+            clocks = {"node": node, "dc": dc, "seconds": f"{abs(median) / SECOND:.0f}"}
             yield Finding(
                 severity="warning",
                 confidence=LIKELY,
                 title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
-                if middle < 0
+                if median < 0
                 else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),
                 cause=Phrase(
                     "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}.",
-                    operations=plural(len(of_pair), "operation"),
+                    operations=plural(len(offsets), "operation"),
                     dc=dc,
                     node=node,
-                    sooner=Phrase("earlier") if middle < 0 else Phrase("later"),
+                    sooner=Phrase("earlier") if median < 0 else Phrase("later"),
                 ),
                 parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
                 node=node,
@@ -109,8 +114,8 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
-    """Yield the requests of a DC to other nodes, each with the node's own line on starting that operation."""
+def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
+    """Pair each request of a DC to another node with that node's log line for the start of the operation."""
     requests = _by_operation(
         (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
     )
@@ -125,10 +130,10 @@ def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
             )
 
 
-def _by_operation(events: Iterable[Event], place: str) -> dict[tuple[object, ...], list[Event]]:
+def _by_operation(events: Iterable[Event], node_field: str) -> dict[tuple[object, ...], list[Event]]:
     found: dict[tuple[object, ...], list[Event]] = defaultdict(list)
     for event in distinct_events(events):
-        found[getattr(event, place), event.resource, event.operation, event.interval_ms or 0].append(event)
+        found[getattr(event, node_field), event.resource, event.operation, event.interval_ms or 0].append(event)
     return found
 
 

@@ -40,7 +40,7 @@ def _is_written_by_cluster(mount: str) -> bool:
 
 
 def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Finding:
-    what = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
+    state = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
     impact = Phrase(
         "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
         " configuration changes on that node, and they are lost when all nodes restart."
@@ -48,7 +48,7 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
-            "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
+            "The file system {mount} {state} on {node}", mount=disk.mount, state=state, node=node or Phrase("a node")
         ),
         parts=(Part(Aspect.MEANING, impact),),
         node=node,

@@ -1,4 +1,4 @@
-"""Nodes that hang or have a broken kernel: their resources time out together, or the kernel reports a bug of its own.
+"""Reports nodes that hang, so that their resources time out together, and nodes whose kernel hit a bug.
 
 Sources in Linux: kernel/hung_task.c, `die()` of each architecture, lib/bug.c, net/sunrpc/clnt.c; and `child_timeout_callback()` of
 Pacemaker, for processes that survive SIGKILL.
@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
@@ -28,13 +28,13 @@ from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_SIGNS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
+_HANG_EVENT_KINDS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
-_SEVERAL = 2
+_MIN_UNKILLABLE = 2
 _MOST_NAMED = 5
-_TRACE = 70  # lines of a kernel's report after its first
+_TRACE_LINES = 70  # lines of a kernel trace to read
 _FUNCTION = when_used(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
-_PLACE = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
+_INSTRUCTION_POINTER = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
 _PROCESS = when_used(r"\b[Cc]omm: (?P<name>\S+)")
 
 
@@ -54,9 +54,9 @@ def node_hung(incident: Incident) -> Iterator[Finding]:
     """
     timeouts = (failure for failure in failures(incident) if failure.timed_out and not _is_explained(incident, failure))
     for node, group, span in hangs_among(timeouts):
-        signs = logged_during(incident, node, span, *_SIGNS)
+        signs = logged_during(incident, node, span, *_HANG_EVENT_KINDS)
         unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
-        if len(unkillable) >= _SEVERAL or any(event.kind != "process-unkillable" for event in signs):
+        if len(unkillable) >= _MIN_UNKILLABLE or any(event.kind != "process-unkillable" for event in signs):
             yield _hung(incident, node, group, signs)
 
 
@@ -67,7 +67,7 @@ def _is_explained(incident: Incident, failure: Failure) -> bool:
 
 def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event]) -> Finding:
     names = list(dict.fromkeys(failure.resource for failure in group))
-    frame = _waits_in(incident, signs)
+    frame = _blocking_frame(incident, signs)
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
         claim=Claim(resources=tuple(names), facts=ids_of(*(failed_facts(incident)[failure] for failure in group))),
@@ -79,7 +79,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
-        evidence=joined(
+        evidence=merge_evidence(
             (line for failure in group[:_MOST_NAMED] for line in result_lines(incident, failure)[:1]),
             quotes(incident, shown.values()),
             (frame.line,) if frame else (),
@@ -110,7 +110,10 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStac
 
 def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phrase]:
     """Yield what the machine reports, the likeliest cause first."""
-    values = {kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind)) for kind in _SIGNS}
+    values = {
+        kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind))
+        for kind in _HANG_EVENT_KINDS
+    }
     if values["disk-error"]:
         yield Phrase("Its kernel reports disk errors.")
     if values["server-silent"]:
@@ -130,14 +133,14 @@ def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phr
         yield Phrase("Agents could not even be killed: such processes are blocked in the kernel, usually on disk I/O.")
 
 
-def _waits_in(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
+def _blocking_frame(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
     blocked = [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]
     return _frame(line for event in blocked for line in _trace(incident, event))
 
 
 def _trace(incident: Incident, event: Event) -> list[Evidence]:
-    return incident.quotes.around(Source(event.file, event.line), 0, _TRACE)
+    return incident.quotes.around(Source(event.file, event.line), 0, _TRACE_LINES)
 
 
 def _frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
@@ -160,8 +163,8 @@ def kernel_bug(incident: Incident) -> Iterator[Finding]:
 
 def _bug(incident: Incident, event: Event) -> Finding:
     lines = _trace(incident, event)
-    place = next((match for line in lines if (match := _PLACE.search(line.text))), None)
-    named = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
+    pointer = next((match for line in lines if (match := _INSTRUCTION_POINTER.search(line.text))), None)
+    processes = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
@@ -172,7 +175,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
-    function = frame.function if frame else place["function"] if place else None
+    function = frame.function if frame else pointer["function"] if pointer else None
     cause = [
         Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
         Phrase("It happened in the function {function}.", function=function) if function else "",
@@ -180,12 +183,14 @@ def _bug(incident: Incident, event: Event) -> Finding:
     return Finding(
         confidence=CERTAIN,
         title=Phrase("The kernel on {node} hit a bug in {part}", node=node, part=part)
-        + (Phrase(", in the process {process}", process=named[0][1]) if named else ""),
+        + (Phrase(", in the process {process}", process=processes[0][1]) if processes else ""),
         cause=Phrase.joined(cause),
         parts=(*fact_parts(incident, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in named)),
+        evidence=merge_evidence(
+            quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in processes)
+        ),
         remedy=(
             Phrase(
                 "Restart {node} at a quiet time. First move its resources away, which interrupts them briefly:",

@@ -25,8 +25,8 @@ from ha_report.translation import Phrase
 _MEMBERS = when_used(r"\bmembers=(\d+)|Members\[(\d+)\]")
 
 
-def lonely_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
-    """Yield the nodes that lost the quorum and several others in one moment, with these losses, which no other reports."""
+def isolated_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
+    """Yield a finding and the losses for each node that lost quorum and several peers at once, as seen by it alone."""
     groups: dict[tuple[str, datetime | None], list[Episode]] = defaultdict(list)
     for departure, episode in episodes(incident).items():
         if departure.kind in ("lost", "left") and len(episode.fact.others) == 1:
@@ -39,7 +39,7 @@ def lonely_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
             yield _cut_off(incident, node, lost, quorum), lost
 
 
-def _why(incident: Incident, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
+def _likely_cause(incident: Incident, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
     """Return the likeliest cause: a fault of a node's own network explains more than many crashes."""
     if faults:
         return Phrase("its network interface {name} failed", name=faults[0].reason)
@@ -57,7 +57,7 @@ def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -
     reports = [episode.departure.reports[0] for episode in lost[:2]]
     return Finding(
         confidence=CERTAIN if faults else LIKELY,
-        title=headline(incident, quorum, _why(incident, node, period, faults)),
+        title=headline(incident, quorum, _likely_cause(incident, node, period, faults)),
         cause=Phrase(
             "It lost contact with {others} at once. They may be healthy and see each other.",
             others=listed(episode.node for episode in lost),

@@ -1,4 +1,4 @@
-"""Old entries of nodes: of members under another id, and of nodes that corosync.conf does not have.
+"""Reports stale node entries: a member listed under a second id, or a node that is not in corosync.conf.
 
 Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attribute manager; nodeid in corosync.conf(5).
 """

@@ -8,13 +8,13 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import look_for_node, watch
-from ha_report.diagnosis.advice.absent_nodes import find_out, look_outside, rejoin
+from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
-from ha_report.diagnosis.findings.from_failures import joined
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.nodes.isolated_nodes import lonely_nodes
+from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_nodes
 from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, why_outside
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.incident.event_lookups import (
@@ -57,9 +57,9 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
     Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
     had just died, the loss is part of that finding (daemon-died).
     """
-    lonely = list(lonely_nodes(incident))
-    yield from (finding for finding, _ in lonely)
-    explained = {episode.fact for _, lost in lonely for episode in lost}
+    isolated = list(isolated_nodes(incident))
+    yield from (finding for finding, _ in isolated)
+    explained = {episode.fact for _, lost in isolated for episode in lost}
     for departure, episode in episodes(incident).items():
         if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
             continue
@@ -69,20 +69,20 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
         if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
             continue
-        yield _fenced(incident, episode) if was_member else _lost(incident, episode)
+        yield _fenced_finding(incident, episode) if was_member else _lost_finding(incident, episode)
     if separated_nodes(incident) is None:
         yield from offline_nodes(incident)
 
 
-def _lost(incident: Incident, episode: Episode) -> Finding:
-    """Return the finding on a lost node, with the cause that its episode shows or the change just before."""
+def _lost_finding(incident: Incident, episode: Episode) -> Finding:
+    """Return the finding for a lost node, with the cause shown by the logs of its absence, or a change just before it."""
     node, noticed_us = episode.node, episode.departure.time_us
-    first, last = tuple(_find_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
-    draft = _draft(incident, episode)._replace(remedy=(*first, *_find_cause(incident, episode), *last))
-    frame = FindingFrame(partial(loss_headline, incident, episode.fact), first, last)
-    finding = investigated(incident, draft, trouble_of_episode(incident, episode), frame)
-    is_own_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or stall_of(incident, node, noticed_us)
-    if not is_own_fault and (suspect := suspect_of_loss(incident, [node], noticed_us)):
+    first_steps, last_steps = tuple(_find_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
+    draft = _draft(incident, episode)._replace(remedy=(*first_steps, *_find_cause(incident, episode), *last_steps))
+    frame = FindingFrame(partial(loss_headline, incident, episode.fact), first_steps, last_steps)
+    finding = investigate_draft(incident, draft, trouble_of_episode(incident, episode), frame)
+    is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or stall_of(incident, node, noticed_us)
+    if not is_machine_fault and (suspect := suspect_of_loss(incident, [node], noticed_us)):
         title = loss_headline(incident, episode.fact, None) if finding.claim.is_cause_unknown else finding.title
         parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
         finding = finding._replace(title=title + suspect.clause, parts=parts, remedy=remedy)
@@ -102,7 +102,7 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
         resource=episode.node if remote else None,
         node=name_of(episode.node),
         time=utc(departure.time_us),
-        evidence=joined(
+        evidence=merge_evidence(
             (line for failure in remote for line in result_lines(incident, failure)),
             quotes(incident, [*departure.proof[:2], departure.reports[0], last_sign, *results]),
         ),
@@ -122,13 +122,13 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
 
 
 def _superseded_us(incident: Incident, episode: Episode) -> int | None:
-    """Return when a node rejoined that is away again at the end, which this loss then does not explain."""
+    """Return when the node rejoined, if it is down again at the end: this loss does not explain the later one."""
     end = episode.fact.end
     return end.latest_us if end and is_node_up(incident, episode.node) is False else None
 
 
 def _severity(episode: Episode) -> str:
-    """Return the severity of a loss.  While the node cannot be fenced, that is the error."""
+    """Return the severity of a loss. While the node cannot be fenced, the failed fencing is the error instead."""
     if episode.departure.kind == "left":
         return "notice"
     is_unfenced = episode.absence and episode.absence.fencings and not episode.fenced
@@ -190,8 +190,8 @@ def _find_node(incident: Incident, episode: Episode) -> Iterator[str]:
 
 def _find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
-        return look_outside(incident, episode.boot_end)
-    return find_out(incident, episode.node, episode.departure.time_us)
+        return unexplained_reset_steps(incident, episode.boot_end)
+    return previous_boot_steps(incident, episode.node, episode.departure.time_us)
 
 
 @per_incident
@@ -199,7 +199,7 @@ def _failed_connections(incident: Incident, node: str) -> list[Failure]:
     return [failure for failure in failures(incident) if failure.resource == node and failure.is_remote_connection]
 
 
-def _fenced(incident: Incident, episode: Episode) -> Finding:
+def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     """Return the finding that a member was fenced, or was to be, with the cluster's reason."""
     departure, request = episode.departure, episode.absence and episode.absence.request
     decisions = (request.decision if request else None, *departure.proof)
@@ -207,7 +207,7 @@ def _fenced(incident: Incident, episode: Episode) -> Finding:
         (each.reason for each in decisions if each and each.kind == "fencing-scheduled" and each.reason), None
     )
     by_hand = "termination was requested" in (reason or "")
-    is_of_client = not reason and any("stonith_admin" in event.text for event in departure.proof)
+    is_from_stonith_admin = not reason and any("stonith_admin" in event.text for event in departure.proof)
     fact = request_facts(incident)[request] if request else episode.fact
     if episode.fenced:
         fact = fact_of_fencing(incident, episode.fenced)
@@ -215,15 +215,17 @@ def _fenced(incident: Incident, episode: Episode) -> Finding:
         severity="notice" if by_hand else "error",
         confidence=CERTAIN if reason else LIKELY,
         title=headline(incident, fact, Phrase("an administrator requested it") if by_hand else reason),
-        cause=_BY_STONITH_ADMIN if is_of_client else "",
+        cause=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
         node=episode.node,
         time=utc(departure.time_us),
         evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources]),
         remedy=(
             Phrase("If this was intended, there is nothing to do.")
-            if by_hand or is_of_client
+            if by_hand or is_from_stonith_admin
             else Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node),
             *rejoin(incident, episode.node, departure.time_us),
         ),
-        claim=Claim(depth=Depth.CAUSE if reason or is_of_client else Depth.FAILURE, facts=ids_of(fact, episode.fact)),
+        claim=Claim(
+            depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE, facts=ids_of(fact, episode.fact)
+        ),
     )

@@ -1,10 +1,10 @@
-"""What the rules on nodes say of a machine that was shut down, or whose log just ends."""
+"""Shared sentences for the node rules, about machines that were shut down or whose log ends abruptly."""
 
 from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.findings.fact_sentences import headline
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.history.absences import Onset
@@ -18,10 +18,10 @@ from ha_report.translation import Phrase
 
 
 def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:
-    """Return the finding on a shutdown with who asked for it, or with what is known instead."""
+    """Add who requested a shutdown to a finding, or a note that this is unknown."""
     request = trouble.request
     if request and request.reason:
-        return investigated(
+        return investigate_draft(
             incident, draft, trouble, FindingFrame(partial(headline, incident, fact), after=draft.remedy)
         )
     if request and (request.of_machine or request.job):
@@ -42,7 +42,7 @@ def silent_end(incident: Incident, end: BootEnd) -> Part:
 
 
 def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
-    """Return the title on a lost node.  The clause names a panic or the watchdog itself, and its "it" is that node."""
+    """Return the title for a lost node. If a cause is given, the title itself omits how the node was lost."""
     if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
         absent = absent._replace(how=Onset.LOST.value, others=())
     return headline(incident, absent, why)

@@ -24,18 +24,18 @@ from ha_report.translation import Phrase
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
     unclean = stops_under_pacemaker(incident)
-    yield from (_out_of_order(incident, stop, losses) for stop, losses in unclean.items())
+    yield from (_corosync_stopped_first(incident, stop, losses) for stop, losses in unclean.items())
     for departure, episode in episodes(incident).items():
-        # Pacemaker also logs a shutdown when it quits on the news of its own fencing.
+        # Pacemaker also logs a shutdown when it exits after being notified of its own fencing.
         if (
             departure.kind == "shutdown"
             and episode.onset is not Onset.LEFT
             and unclean.keys().isdisjoint(departure.proof)
         ):
-            yield _shut(incident, episode)
+            yield _shutdown_finding(incident, episode)
 
 
-def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
+def _corosync_stopped_first(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
     return Finding(
         confidence=CERTAIN,
         title=Phrase("corosync on {node|this node} was stopped while Pacemaker was running", node=stop.writer),
@@ -50,7 +50,7 @@ def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Findi
     )
 
 
-def _shut(incident: Incident, episode: Episode) -> Finding:
+def _shutdown_finding(incident: Incident, episode: Episode) -> Finding:
     departure, trouble = episode.departure, trouble_of_episode(incident, episode)
     sources = trouble.request.sources if trouble.request else ()
     fact = episode.fact

@@ -54,10 +54,10 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
 
 def _has_no_member(incident: Incident) -> bool:
     """Say whether the last status output shows all nodes UNCLEAN: the daemons run, but no cluster has formed."""
-    shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    if not shown or (len(shown[-1].nodes) == 1 and not line_of(incident, "Current DC: NONE")):
-        return False  # one node alone is mostly what somebody picked from the list
-    return all("unclean" in (node.state or "").lower() for node in shown[-1].nodes)
+    snapshots = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    if not snapshots or (len(snapshots[-1].nodes) == 1 and not line_of(incident, "Current DC: NONE")):
+        return False  # a single node is usually an excerpt from the list
+    return all("unclean" in (node.state or "").lower() for node in snapshots[-1].nodes)
 
 
 def _pending(incident: Incident, node: NodeState) -> Finding:
@@ -103,24 +103,24 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     name = node.name
     stopped = [event for event in events_of(incident, "stack-stopped") if event.writer == name][-1:]
     lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _GONE][:1]
-    silent = events_of(incident, "node-left-unclean")[:1] if lost else []
-    shown = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
-    if shown and not (stopped or lost) and node in unclean_nodes(incident):
-        return _unclean(incident, node, shown[-1])
+    unclean_leaves = events_of(incident, "node-left-unclean")[:1] if lost else []
+    snapshots = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
+    if snapshots and not (stopped or lost) and node in unclean_nodes(incident):
+        return _unclean(incident, node, snapshots[-1])
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
     finding = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
         title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
-        parts=() if stopped or silent else (Part(Aspect.OPEN, unknown),),
+        parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
-            depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE,
+            depth=Depth.CAUSE if stopped else Depth.FAILURE if unclean_leaves else Depth.STATE,
             facts=ids_of(lasting_absence(incident, name)) if stopped or lost else (),
             stated=ids_of(lasting_absence(incident, name)),
         ),
         node=name,
-        time=utc(stopped[0].time_us if stopped else shown[-1].time_us if shown and not lost else None),
-        evidence=quotes(incident, [*stopped, *silent, *lost]) or _shown_offline(incident, name),
+        time=utc(stopped[0].time_us if stopped else snapshots[-1].time_us if snapshots and not lost else None),
+        evidence=quotes(incident, [*stopped, *unclean_leaves, *lost]) or _shown_offline(incident, name),
         remedy=(
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
             fencing_history(incident),
@@ -132,8 +132,10 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     elif stopped:
         title = Phrase("The cluster was stopped on {name}", name=name)
         cause = Phrase("Its own log shows the cluster daemons shutting down.")
-        return finding._replace(severity="error" if silent else "notice", confidence=CERTAIN, title=title, cause=cause)
-    elif silent:
+        return finding._replace(
+            severity="error" if unclean_leaves else "notice", confidence=CERTAIN, title=title, cause=cause
+        )
+    elif unclean_leaves:
         title = Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=name)
         cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
     else:

@@ -1,12 +1,12 @@
-"""Machines that rebooted without the other nodes telling why, and those that are up but outside the cluster."""
+"""Reports reboots that the other nodes' logs do not explain, and machines that are up but outside the cluster."""
 
 from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.advice.absent_nodes import look_outside, rejoin
+from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.machine_endings import (
@@ -38,7 +38,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_SWITCHED_OFF = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
+_UNIT_DISABLED = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 
 
 @rule("node-rebooted", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
@@ -48,14 +48,14 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
     That is so if no other node saw it go, as when it was the only member, or if it had left the cluster before.
     """
     for end in boot_ends(incident).values():
-        before, left = state_before(incident, end.boot.node, end.boot.time_us), end.departure
-        was_member = before is not None and (before not in AWAY or before == Membership.CUT_OFF)
+        previous_state, departure = state_before(incident, end.boot.node, end.boot.time_us), end.departure
+        was_member = previous_state is not None and (previous_state not in AWAY or previous_state == Membership.CUT_OFF)
         has_cause = end.how in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG)
-        if left is None and end.request:
-            yield from [_requested(incident, end)] if before else ()
-        elif left is None and (has_cause or (was_member and not _was_fenced(incident, end))):
+        if departure is None and end.request:
+            yield from [_requested(incident, end)] if previous_state else ()
+        elif departure is None and (has_cause or (was_member and not _was_fenced(incident, end))):
             yield _went_down(incident, end, "error")
-        elif left and has_cause and (left.kind != "lost" or causing_death(incident, left)):
+        elif departure and has_cause and (departure.kind != "lost" or causing_death(incident, departure)):
             yield _went_down(incident, end, "error" if end.panic else "warning")
 
 
@@ -110,13 +110,13 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
         node=node,
         time=utc(end.time_us),
         evidence=quotes(incident, [*end.sources, end.boot.source]),
-        remedy=(*look_outside(incident, end), *frame.after),
+        remedy=(*unexplained_reset_steps(incident, end), *frame.after),
         verify=(watch(incident),),
         claim=Claim(
             depth=Depth.FAILURE, over_us=rejoined_after_boot(incident, node, end.boot.time_us), facts=ids_of(fact)
         ),
     )
-    return investigated(incident, draft, trouble_of_boot(end), frame)
+    return investigate_draft(incident, draft, trouble_of_boot(end), frame)
 
 
 @rule("node-outside", until_node_returns=True)
@@ -138,7 +138,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
     boot = outside.boot
     request = boot_ends(incident)[boot].request if boot else None
     job = request.job if request and outside.disabled else None
-    again = (
+    job_steps = (
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
         system.UNIT_FILE.given(unit=job).on(node),
     )
@@ -159,7 +159,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         node=node,
         time=utc(boot.time_us if boot else None),
         evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
-        remedy=(*rejoin(incident, node), *(again if job else ())),
+        remedy=(*rejoin(incident, node), *(job_steps if job else ())),
         verify=(watch(incident),),
         claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE),
     )
@@ -168,7 +168,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
 def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Iterator[Part]:
     """Yield who asked for a boot, and the line on a unit that was masked or disabled just before."""
     if request:
-        for line in system_lines(incident, boot.node, request.time_us, _SWITCHED_OFF)[:1]:
+        for line in system_lines(incident, boot.node, request.time_us, _UNIT_DISABLED)[:1]:
             yield Part(
                 Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=without_header(line)), (line,)
             )

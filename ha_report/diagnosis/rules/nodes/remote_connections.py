@@ -6,7 +6,7 @@ Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: t
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons
-from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.incident import Incident
@@ -25,15 +25,17 @@ def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
     lost = {departure.node for departure in departures(incident)}
     for group in related_failures(incident, lambda failure: failure.is_remote_connection, whole=True):
         if group[0].resource not in lost:
-            yield finding_from(incident, group, _why(incident, group))
+            yield finding_from(incident, group, _conclusion(incident, group))
 
 
-def _why(incident: Incident, group: list[Failure]) -> Finding:
+def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
     first, node = group[0], group[0].resource
-    inside = [state.id for state in incident.resources if state.node == node and state.failed]
+    hosted_resources = [state.id for state in incident.resources if state.node == node and state.failed]
     logged = [problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")]
     words = bare_message(logged[0].text if logged else first.reason or "")
-    also_failed = Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
+    also_failed = Phrase(
+        "The resources that ran there also count as failed: {resources}.", resources=listed(hosted_resources)
+    )
     return Finding(
         confidence=LIKELY if logged else CAUSE_UNKNOWN,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
@@ -45,7 +47,7 @@ def _why(incident: Incident, group: list[Failure]) -> Finding:
         ),
         parts=(
             *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), words=words)] if words else ()),
-            *([Part(Aspect.MEANING, also_failed)] if inside else ()),
+            *([Part(Aspect.MEANING, also_failed)] if hosted_resources else ()),
         ),
         remedy=(
             Phrase(
@@ -55,7 +57,7 @@ def _why(incident: Incident, group: list[Failure]) -> Finding:
             cluster_daemons.REMOTE_SERVICE,
             cluster_daemons.REMOTE_PORT,
             cluster_daemons.REMOTE_KEY,
-            *clean_up(incident, group),
+            *cleanup_steps(incident, group),
         ),
-        claim=Claim(resources=tuple(inside)),
+        claim=Claim(resources=tuple(hosted_resources)),
     )

@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice import (
     validate,
     watch,
 )
-from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
 from ha_report.diagnosis.rule_definition import rule
@@ -52,8 +52,8 @@ _NOT_EXECUTABLE = when_used(r"unable to execute file|Cannot execute '[^']+': Per
 _MENTIONS_ABSENCE = when_used(
     r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
 )
-_OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
-_COMMON = 4  # shorter names and values can be in a sentence by chance
+_PARAMETER_WORDS = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
+_MAX_AMBIGUOUS_LENGTH = 4  # names and values up to this length can appear in a message by chance
 # Messages of agents that name the wrong parameter.
 _PARAMETERS = (
     (when_used(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
@@ -134,7 +134,7 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
             ),
             system.AGENT_FILE.given(path=path),
             system.AGENT_INTERPRETER.given(path=path),
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         verify=(*check(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 4, OCF_ERR_PERM, is a hard error on that node",),
@@ -162,43 +162,49 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         nodes=nodes,
     )
     outcome = [Part(Aspect.MEANING, only_probe)] if runs_elsewhere(incident, first) else []
-    other = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
+    has_other_reason = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = programs_of(first.agent)
-    is_open = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith("ocf:")
+    is_unspecified = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith(
+        "ocf:"
+    )
     if no_such_agent:
-        what = Phrase("resource-agents has no agent {agent}", agent=agent)
+        clause = Phrase("resource-agents has no agent {agent}", agent=agent)
         cause = _misspelt(agent)
     elif no_agent:
-        what = Phrase("the agent {agent} is not installed", agent=agent)
+        clause = Phrase("the agent {agent} is not installed", agent=agent)
         cause = Phrase("The agent {agent} is not installed on {nodes}.", agent=agent, nodes=nodes)
-    elif other:
-        what = Phrase("its agent returned 5 (not installed)")
+    elif has_other_reason:
+        clause = Phrase("its agent returned 5 (not installed)")
         cause = Phrase(
             "The agent returned 5 (not installed) on {nodes}. Agents also return this when something else is"
             " missing on a node.",
             nodes=nodes,
         )
     elif programs and absent is None:
-        what = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
+        clause = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
         cause = Phrase("{agent} needs {programs}, but does not say what is missing.", agent=agent, programs=programs)
-    elif not is_open:
-        what = Phrase("something that the agent needs is not installed")
+    elif not is_unspecified:
+        clause = Phrase("something that the agent needs is not installed")
         cause = Phrase("Something that the agent needs is not installed on {nodes}.", nodes=nodes)
     else:
-        what = Phrase("its agent returned 5 (not installed), and does not say what is missing")
+        clause = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
     return Finding(
-        confidence=CERTAIN if (absent or no_agent) and not other else LIKELY,
-        title=failure_title(failures, absent or what),
+        confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
+        title=failure_title(failures, absent or clause),
         cause=cause,
-        parts=(*outcome, *(what_may_be_missing(incident, first) if is_open else ())),
+        parts=(*outcome, *(what_may_be_missing(incident, first) if is_unspecified else ())),
         evidence=quotes(incident, tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2]),
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else ()),
-            *(look_closer(incident, first.resource, first.node, first.time_us) if is_open or other else ()),
-            *(() if no_such_agent or is_open or other else _provide(first, nodes)),
-            *clean_up(incident, failures),
+            *(
+                look_closer(incident, first.resource, first.node, first.time_us)
+                if is_unspecified or has_other_reason
+                else ()
+            ),
+            *(() if no_such_agent or is_unspecified or has_other_reason else _install_steps(first, nodes)),
+            *cleanup_steps(incident, failures),
         ),
         verify=(*validate(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
@@ -206,7 +212,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
 
 
 def _names_what_is_absent(reason: str) -> bool:
-    """Say whether a reason is that something is missing; with an empty name, a setting could not be read."""
+    """Say whether an exit reason names something missing. An empty name means that a setting could not be read."""
     return _MENTIONS_ABSENCE.search(reason) is not None and "''" not in reason and '""' not in reason
 
 
@@ -237,7 +243,7 @@ def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
         )
 
 
-def _provide(first: Failure, nodes: str) -> Iterator[str]:
+def _install_steps(first: Failure, nodes: str) -> Iterator[str]:
     """Yield how to install what the node lacks: a program, or the service of a unit."""
     kind, _, unit = (first.agent or "").partition(":")
     if kind == "upstart":
@@ -263,11 +269,11 @@ def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
 
     rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
     """
-    for failures in related_failures(incident, partial(_is_wrong, incident), whole=True):
+    for failures in related_failures(incident, partial(_is_misconfigured, incident), whole=True):
         yield from findings_on(incident, failures, partial(_misconfigured, incident))
 
 
-def _is_wrong(incident: Incident, failure: Failure) -> bool:
+def _is_misconfigured(incident: Incident, failure: Failure) -> bool:
     if failure.is_fence_device or failure.timed_out:
         return False
     if failure.rc not in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
@@ -277,10 +283,10 @@ def _is_wrong(incident: Incident, failure: Failure) -> bool:
     attempt = attempt_of(incident, failure)
     if attempt.missing_nic is not None:
         return False
-    return _named(incident, failure) is not None or attempt.kind != "no-interface"
+    return _wrong_parameter(incident, failure) is not None or attempt.kind != "no-interface"
 
 
-def _named(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:
+def _wrong_parameter(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:
     """Return the wrong parameter and its value, by the agent's message or the configuration."""
     parameters = parameters_of(incident, failure.resource)
     for event in lines_of_agent(incident, failure):
@@ -289,7 +295,7 @@ def _named(incident: Incident, failure: Failure) -> tuple[str, str | None] | Non
             if found:
                 groups = found.groupdict()
                 return name or groups.get("name") or Phrase("a parameter"), groups.get("value")
-        if (mentioned := _mentioned(agent_message(event), parameters)) is not None:
+        if (mentioned := _mentioned_parameter(agent_message(event), parameters)) is not None:
             return mentioned
     address = (parameters or {}).get("ip")
     if is_address(failure) and parameters is not None:
@@ -297,14 +303,14 @@ def _named(incident: Incident, failure: Failure) -> tuple[str, str | None] | Non
             return "ip", None
         if ip_of(address) is None:
             return "ip", address
-    return _mentioned(failure.reason or "", parameters)
+    return _mentioned_parameter(failure.reason or "", parameters)
 
 
-def _mentioned(text: str, parameters: Mapping[str, str] | None) -> tuple[str, str | None] | None:
-    """Return the parameter with its name or value in the agent's message."""
+def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> tuple[str, str | None] | None:
+    """Return the parameter whose name or value appears in the agent's message."""
     for name, value in (parameters or {}).items():
-        if (len(name) > _COMMON and re.search(rf"\b{re.escape(name)}\b", text)) or (
-            len(value) > _COMMON and value in text
+        if (len(name) > _MAX_AMBIGUOUS_LENGTH and re.search(rf"\b{re.escape(name)}\b", text)) or (
+            len(value) > _MAX_AMBIGUOUS_LENGTH and value in text
         ):
             return name, value
     return None
@@ -312,33 +318,37 @@ def _mentioned(text: str, parameters: Mapping[str, str] | None) -> tuple[str, st
 
 def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    named = _named(incident, first)
+    parameter = _wrong_parameter(incident, first)
     reason = reported_reason(incident, first)
-    blind = named is None and is_address(first)
+    is_unexplained_address = parameter is None and is_address(first)
     fault: str
-    if blind:
+    if is_unexplained_address:
         fault = Phrase("nic names an interface that does not exist, or ip, cidr_netmask or broadcast is not valid")
-    elif named is None:
+    elif parameter is None:
         fault = reason or Phrase("a parameter is invalid or missing")
-    elif named[1] is None:
+    elif parameter[1] is None:
         fault = (
-            Phrase("its parameter {name} is not set", name=named[0])
+            Phrase("its parameter {name} is not set", name=parameter[0])
             if not reason or "mandatory" in reason
-            else Phrase("its parameter {name} is wrong", name=named[0])
+            else Phrase("its parameter {name} is wrong", name=parameter[0])
         )
     else:
-        fault = Phrase("{name}={value} is not valid", name=named[0], value=named[1])
+        fault = Phrase("{name}={value} is not valid", name=parameter[0], value=parameter[1])
     resource = resource_of(incident, first.resource)
-    source = resource.parameter_sources.get(named[0] if named else "", resource.source) if resource else None
+    source = resource.parameter_sources.get(parameter[0] if parameter else "", resource.source) if resource else None
     return Finding(
-        confidence=POSSIBLE if blind else CERTAIN if named and named[0] != "a parameter" else LIKELY,
+        confidence=POSSIBLE
+        if is_unexplained_address
+        else CERTAIN
+        if parameter and parameter[0] != "a parameter"
+        else LIKELY,
         title=failure_title(failures, fault),
         cause=""
-        if reason and not named
+        if reason and not parameter
         else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
         evidence=quotes(incident, [source]),
         remedy=(
-            *_correct(incident, first.resource, named[0] if named else None, reason or ""),
+            *_correction_steps(incident, first.resource, parameter[0] if parameter else None, reason or ""),
             CLEAN_UP,
             cleanup(incident, first.resource, None),
         ),
@@ -347,7 +357,7 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _correct(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
+def _correction_steps(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
     """Yield how to correct a parameter, or the meta attribute of the clone that the agent requires."""
     attribute = next((word for word in CLONE_ATTRIBUTES if re.search(rf"\b{word}\b", reason)), None)
     if attribute is not None:
@@ -359,7 +369,7 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
         yield from set_parameter(incident, resource, name, "VALUE")
     elif reason and (agent_of(incident, resource) or "").startswith(SERVICE_CLASSES):  # these have no parameters
         return
-    elif reason and not _OF_PARAMETER.search(reason):  # agents also return 6 for a state that no node can start from
+    elif reason and not _PARAMETER_WORDS.search(reason):  # agents also return 6 for a state that no node can start from
         yield Phrase("This shows how {resource} is configured:", resource=resource)
         yield show_resource(incident, resource)
     else:

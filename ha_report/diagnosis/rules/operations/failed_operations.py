@@ -1,4 +1,4 @@
-"""Failed operations of which the cluster knows only the return code and the agent's reason.
+"""Reports failed operations for which only the return code and the agent's exit reason are known.
 
 Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for the cluster's reaction.
 """
@@ -10,17 +10,17 @@ from ha_report.diagnosis.advice import look_again, look_closer, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.claims.subjects import explained_failures
 from ha_report.diagnosis.findings.from_failures import (
-    clean_up,
-    cleanups,
+    cleanup_commands,
+    cleanup_steps,
     finding_from,
     findings_on,
-    possibly_running,
     related_failures,
+    still_running_warning,
 )
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.operations.silent_agents import failed_alike, meaning_of, steps_of
+from ha_report.diagnosis.rules.operations.silent_agents import meaning_of, simultaneous_failures, steps_of
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
@@ -34,7 +34,7 @@ from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
-_OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
+_CONFIGURATION_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
 _OTHER_ROLE = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 _STATES: dict[tuple[str, int | None], str] = {
     ("monitor", OcfRc.RUNNING_PROMOTED): Phrase(
@@ -47,21 +47,21 @@ _STATES: dict[tuple[str, int | None], str] = {
 _ON_FAIL = "Pacemaker Explained: on-fail; a failed stop means fencing, or block where there is none"
 
 
-def _of(*operations: str) -> Callable[[Failure], bool]:
+def _failure_filter(*operations: str) -> Callable[[Failure], bool]:
     """Return a test for failures of `operations`, without timeouts, fence devices and connections to remote nodes."""
     return lambda failure: (
         failure.operation in operations
         and not failure.timed_out
         and not failure.is_fence_device
         and not failure.is_remote_connection
-        and (failure.rc not in _OF_CONFIGURATION or is_link_down(failure))
+        and (failure.rc not in _CONFIGURATION_ERRORS or is_link_down(failure))
     )
 
 
 @rule("promote-failed", general=True)
 def promote_failed(incident: Incident) -> Iterator[Finding]:
     """Say that an instance could not be promoted, with the agent's reason and the number of attempts."""
-    for group in related_failures(incident, _of("promote")):
+    for group in related_failures(incident, _failure_filter("promote")):
         yield from _findings(incident, group)
 
 
@@ -71,11 +71,11 @@ def demote_failed(incident: Incident) -> Iterator[Finding]:
 
     Agents refuse to stop a promoted instance (rc 8), so one failed demote looks like two failures.
     """
-    for group in related_failures(incident, _of("demote")):
+    for group in related_failures(incident, _failure_filter("demote")):
         yield from _findings(incident, group)
 
 
-def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
+def _follow_up_failures(incident: Incident, reported: list[Failure]) -> list[Failure]:
     """Return the stops and demotes of the same instance that failed as a consequence of a promote or demote."""
     if reported[0].operation not in ("promote", "demote"):
         return []
@@ -98,7 +98,7 @@ def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
 @rule("migrate-failed", general=True)
 def migrate_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a live migration failed; the cluster then stops the resource on both nodes and starts it again."""
-    for group in related_failures(incident, _of("migrate_to", "migrate_from")):
+    for group in related_failures(incident, _failure_filter("migrate_to", "migrate_from")):
         yield from _findings(incident, group)
 
 
@@ -108,7 +108,7 @@ def start_failed(incident: Incident) -> Iterator[Finding]:
 
     By default, a single failed start bans the resource from the node (start-failure-is-fatal) until a clean-up.
     """
-    for group in related_failures(incident, _of("start", "reload", "reload-agent")):
+    for group in related_failures(incident, _failure_filter("start", "reload", "reload-agent")):
         if any(reported_reason(incident, failure) or symptom_of_failure(incident, failure) for failure in group):
             yield from _findings(incident, group)
 
@@ -116,11 +116,11 @@ def start_failed(incident: Incident) -> Iterator[Finding]:
 @rule("monitor-failed", general=True)
 def monitor_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a monitor found a problem other than a stopped service."""
-    for group in related_failures(incident, _of("monitor", "asyncmon")):
+    for group in related_failures(incident, _failure_filter("monitor", "asyncmon")):
         if group[0].rc == OcfRc.NOT_RUNNING:
             continue
         if group[0].operation == "asyncmon":
-            yield finding_from(incident, group, _by_hand(incident, group))
+            yield finding_from(incident, group, _manually_failed(incident, group))
             continue
         if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _OTHER_ROLE:
             yield finding_from(incident, group, _in_other_role(incident, group))
@@ -144,13 +144,13 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
                 "Change roles only through the cluster. After work in maintenance mode, have the cluster check what is running before you leave that mode:"
             ),
             look_again(incident, first.resource),
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         references=("OCF resource agent API: 8, running promoted",),
     )
 
 
-def _by_hand(incident: Incident, failures: list[Failure]) -> Finding:
+def _manually_failed(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
     return Finding(
         confidence=LIKELY,
@@ -165,7 +165,7 @@ def _by_hand(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         remedy=(
             Phrase("If this was a test, clean up:"),
-            *cleanups(incident, failures),
+            *cleanup_commands(incident, failures),
         ),
     )
 
@@ -187,37 +187,43 @@ def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     Every failure that no other rule explains gets such a finding.  Past failures that are in no log are left to
     failure-still-listed.
     """
-    are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
+    past_failures = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
     covered = explained_failures(incident, findings)
-    for group in related_failures(incident, lambda failure: failure not in are_over):
+    for group in related_failures(incident, lambda failure: failure not in past_failures):
         if not covered.issuperset(group):
             yield from _findings(incident, group, is_last_resort=True)
 
 
 def _findings(incident: Incident, failures: list[Failure], *, is_last_resort: bool = False) -> Iterator[Finding]:
-    conclude = partial(_of_result, incident, is_last_resort=is_last_resort)
-    return findings_on(incident, failures, conclude, partial(_followed, incident))
+    conclude = partial(_conclusion, incident, is_last_resort=is_last_resort)
+    return findings_on(incident, failures, conclude, partial(_follow_up_failures, incident))
 
 
-def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: bool) -> Finding:
-    """Return what the return code and the agent's reason say by themselves."""
+def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: bool) -> Finding:
+    """Return the conclusion that follows from the return code and the exit reason alone."""
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(incident, failure))), None)
     state = None if reason else _STATES.get((first.operation, first.rc))
     answer = None if reason or state else meaning_of(first)
     clause = reason or state or (answer and answer.title)
-    is_bare = clause is None and is_last_resort
+    is_unexplained = clause is None and is_last_resort
     return Finding(
-        confidence=POSSIBLE if is_bare or (is_last_resort and not first.agent_type) else _confidence(first, reason),
+        confidence=POSSIBLE
+        if is_unexplained or (is_last_resort and not first.agent_type)
+        else _confidence(first, reason),
         title=failure_title(failures, clause or _result(first)),
-        cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
-        parts=(*(failed_alike(incident, first) if is_bare else ()),),
-        claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE, only_quotes=bool(reason)),
+        cause=answer.cause
+        if answer
+        else _no_evidence_sentence(incident, first)
+        if is_unexplained
+        else _return_code_sentence(first, reason),
+        parts=(*(simultaneous_failures(incident, first) if is_unexplained else ()),),
+        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, only_quotes=bool(reason)),
         remedy=(
-            *(() if is_last_resort else possibly_running(incident, failures)),
+            *(() if is_last_resort else still_running_warning(incident, failures)),
             *(steps_of(incident, first, answer) if answer else _look_closer(incident, first)),
             *steps_for_data(incident, first),
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         verify=(Phrase("The resource must be neither FAILED nor blocked:"), watch(incident))
         if first.operation == "stop"
@@ -227,10 +233,10 @@ def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: b
 
 
 def _confidence(failure: Failure, reason: str | None) -> str:
-    """Return the confidence in an agent's reason: that for a stop or a change of role proves that these failed."""
+    """Return the confidence in an exit reason. For a stop, promote or demote, it at least proves the failure."""
     if reason is None or not is_complete(failure) or failure.operation not in ("stop", "promote", "demote"):
         return LIKELY
-    return CERTAIN if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION else CAUSE_UNKNOWN
+    return CERTAIN if failure.operation == "stop" and failure.rc in _CONFIGURATION_ERRORS else CAUSE_UNKNOWN
 
 
 def _result(failure: Failure) -> str:
@@ -243,7 +249,7 @@ def _result(failure: Failure) -> str:
     return Phrase("its result is not known")
 
 
-def _without_line(incident: Incident, failure: Failure) -> str:
+def _no_evidence_sentence(incident: Incident, failure: Failure) -> str:
     return (
         ""
         if leads_of(incident, from_failures.trouble_of_failure(incident, failure))
@@ -251,7 +257,7 @@ def _without_line(incident: Incident, failure: Failure) -> str:
     )
 
 
-def _returned(failure: Failure, reason: str | None) -> str:
+def _return_code_sentence(failure: Failure, reason: str | None) -> str:
     """Return the sentence on the agent's return code."""
     if not reason:
         return Phrase("The agent returned {answer} without a reason.", answer=return_code_text(failure))

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import takewhile
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
@@ -19,7 +19,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_QUOTED = 4
+_MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.
 _MISSING = when_used(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
 _LOGGED = when_used(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
@@ -46,7 +46,10 @@ def haresources_failed(incident: Incident) -> Iterator[Finding]:
 
 
 def _finding(incident: Incident, failed: FailedScript) -> Finding:
-    """Return the finding on a script.  Most run the OCF agent of the same name, but the steps of rows are for Pacemaker."""
+    """Return the finding for a script.
+
+    Most run an OCF agent, whose symptoms apply, but not their remedies for Pacemaker.
+    """
     node = failed.node or Phrase("this node")
     kinds = {event.kind for event in failed.results}
     gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
@@ -59,7 +62,7 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
-        evidence=quotes(incident, [*failed.complaints[:_QUOTED], *failed.results[:_QUOTED]]),
+        evidence=quotes(incident, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
         remedy=reason.remedy if "resource-script-not-compliant" in kinds else (*reason.remedy, restart),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
@@ -69,16 +72,18 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
     )
     frame = FindingFrame(
-        lambda why: Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=why)
+        lambda why: Phrase("{what} failed on {node}: {reason}", what=_describe_resource(failed), node=node, reason=why)
     )
-    finding = investigated(incident, draft, trouble, frame)
+    finding = investigate_draft(incident, draft, trouble, frame)
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
 def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
     """Return why a script failed."""
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
-        return _missing_program(_what(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2])
+        return _missing_program(
+            _describe_resource(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2]
+        )
     if any(_NO_SCRIPT in event.text for event in failed.results):
         return Finding(
             confidence=CERTAIN,
@@ -95,18 +100,18 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
         return _stopped_already(failed, node)
-    return _other(incident, failed, node)
+    return _generic_finding(incident, failed, node)
 
 
-def _printed(incident: Incident, failed: FailedScript) -> list[str]:
+def _script_output(incident: Incident, failed: FailedScript) -> list[str]:
     """Return what a script printed: ha-debug has it, without time and level, right above the result."""
-    above = incident.quotes.around(Source(failed.first.file, failed.first.line), _QUOTED, -1)
+    above = incident.quotes.around(Source(failed.first.file, failed.first.line), _MAX_QUOTED, -1)
     lines = takewhile(lambda line: not _LOGGED.search(line.text), reversed(above))
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
 def _stopped_already(failed: FailedScript, node: str) -> Finding:
-    """Return that a script answered the stop of a stopped service with an error, which LSB forbids."""
+    """Return the finding for a script that fails to stop an already stopped service, which LSB forbids."""
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -137,14 +142,14 @@ def _path(failed: FailedScript) -> str:
     return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
 
 
-def _missing_program(what: str, node: str, program: str) -> Finding:
+def _missing_program(resource: str, node: str, program: str) -> Finding:
     package = _PACKAGES.get(program)
     named = Phrase("the package {package}", package=package) if package else Phrase("the package that provides it")
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
             "{what} failed on {node}: the program {program} is not installed there",
-            what=what,
+            what=resource,
             node=node,
             program=program,
         ),
@@ -157,15 +162,15 @@ def _missing_program(what: str, node: str, program: str) -> Finding:
     )
 
 
-def _other(incident: Incident, failed: FailedScript, node: str) -> Finding:
-    words = clearest_message([*(event.text for event in failed.complaints), *_printed(incident, failed)])
+def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Finding:
+    words = clearest_message([*(event.text for event in failed.complaints), *_script_output(incident, failed)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
     reason = words or (
         Phrase("its script returned code {code}", code=code) if code is not None else Phrase("its script failed")
     )
     if failed.operation in ("start", "stop"):
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
-    named = {"what": _what(failed), "node": node, "reason": reason}
+    named = {"what": _describe_resource(failed), "node": node, "reason": reason}
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
     return Finding(
         title=Phrase("{what} failed on {node}: {reason}", **named),
@@ -175,7 +180,7 @@ def _other(incident: Incident, failed: FailedScript, node: str) -> Finding:
     )
 
 
-def _what(failed: FailedScript) -> str:
+def _describe_resource(failed: FailedScript) -> str:
     """Return the resource in words: "The address 172.30.105.201"."""
     if failed.target and failed.name in _KINDS:
         return Phrase(_KINDS[failed.name], target=failed.target)

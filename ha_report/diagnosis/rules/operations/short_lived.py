@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.findings.fact_sentences import ids_of
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigated
-from ha_report.diagnosis.findings.from_failures import clean_up, joined
+from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
@@ -31,8 +31,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
-_LEAST = 2  # short runs on one node
-_QUOTED = 4  # starts
+_MIN_SHORT_RUNS = 2  # short runs on one node
+_MAX_QUOTED = 4  # starts
 _ENDED = when_used(r"[Nn]o such process|not running|no longer|isn't running|is dead|not active|exited|terminated")
 
 
@@ -59,12 +59,14 @@ def ends_after_start(incident: Incident) -> Iterator[Finding]:
     for failure in failures(incident):
         if _has_ended(incident, failure):
             by_resource[failure.resource].append(failure)
-    for resource, found in by_resource.items():
+    for resource, resource_failures in by_resource.items():
         unexplained = (
-            run for run in _short_runs(incident, resource, found) if symptom_of_failure(incident, run.failure) is None
+            run
+            for run in _short_runs(incident, resource, resource_failures)
+            if symptom_of_failure(incident, run.failure) is None
         )
         runs = sorted(unexplained, key=lambda run: run.end_us)
-        if max(Counter(run.start.node for run in runs).values(), default=0) >= _LEAST:
+        if max(Counter(run.start.node for run in runs).values(), default=0) >= _MIN_SHORT_RUNS:
             yield _finding(incident, resource, runs)
 
 
@@ -77,18 +79,18 @@ def _has_ended(incident: Incident, failure: Failure) -> bool:
     return failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
 
 
-def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iterator[ShortRun]:
+def _short_runs(incident: Incident, resource: str, resource_failures: list[Failure]) -> Iterator[ShortRun]:
     """Yield the short runs, each start once."""
     starts: dict[str | None, list[Event]] = defaultdict(list)
     for event in sorted(results_of(incident, resource), key=_time_us):
         if event.operation == "start" and event.rc == OcfRc.OK:
             starts[event.node].append(event)
     used: set[tuple[str | None, int | None]] = set()
-    for failure in found:
+    for failure in resource_failures:
         for operation in failure.operations:
             end_us = microseconds(operation.time) if operation.time else 0
-            place = bisect_right(starts[failure.node], end_us, key=_time_us)
-            start = starts[failure.node][place - 1] if place and end_us else None
+            index = bisect_right(starts[failure.node], end_us, key=_time_us)
+            start = starts[failure.node][index - 1] if index and end_us else None
             if start and end_us - _time_us(start) <= START_SETTLED and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
@@ -103,7 +105,9 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     failures = list(dict.fromkeys(run.failure for run in runs))
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
-    forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
+    expiry_note = Phrase(
+        "failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry
+    )
     trouble = from_failures.trouble_of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
     search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
@@ -126,17 +130,17 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
                 else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
             ]
         ),
-        parts=(Part(Aspect.MEANING, forgiven),) if expiry else (),
+        parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
         claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures))),
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),
-        evidence=joined(
+        evidence=merge_evidence(
             *(result_lines(incident, failure) for failure in failures),
-            quotes(incident, (run.start for run in runs[:_QUOTED])),
+            quotes(incident, (run.start for run in runs[:_MAX_QUOTED])),
         ),
         verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
-        remedy=(*search, *clean_up(incident, failures)),
+        remedy=(*search, *cleanup_steps(incident, failures)),
     )
-    frame = FindingFrame(partial(failure_title, failures), after=clean_up(incident, failures))
-    return investigated(incident, draft, trouble, frame)
+    frame = FindingFrame(partial(failure_title, failures), after=cleanup_steps(incident, failures))
+    return investigate_draft(incident, draft, trouble, frame)

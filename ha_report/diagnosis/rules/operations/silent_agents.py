@@ -1,4 +1,4 @@
-"""Agents that failed without any message: killed before they could answer, or silent; and what their answer means.
+"""Reports agents that were killed or failed without a message, and interprets their return codes.
 
 Sources: `async_action_complete()` of lib/services/services_linux.c and `log_finished()` of daemons/execd/execd_commands.c
 in Pacemaker 2.1, `operation_finished()` and `log_finished()` of 1.1; `on_ra_proc_finished()` of lrm/lrmd/lrmd.c in cluster-glue 1.0,
@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, storage, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import is_address
@@ -34,7 +34,7 @@ from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
-_LRM_OP_ERROR = "Error"  # status of a run without an answer
+_LRM_OP_ERROR = "Error"  # status of a run that returned no result
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 
 
@@ -45,8 +45,8 @@ def agent_killed(incident: Incident) -> Iterator[Finding]:
     The cluster counts it as return code 1 (error).  An agent that the cluster itself killed after its timeout is another
     finding (operation-timeout).
     """
-    for group in related_failures(incident, lambda each: _is_run_of_agent(each) and bool(_killing(incident, each))):
-        killed = [line for failure in group if (line := _killing(incident, failure))]
+    for group in related_failures(incident, lambda each: _is_run_of_agent(each) and bool(_kill_event(incident, each))):
+        killed = [line for failure in group if (line := _kill_event(incident, failure))]
         yield finding_from(incident, group, _why_killed(incident, group, killed))
 
 
@@ -56,16 +56,18 @@ def _is_run_of_agent(failure: Failure) -> bool:
     return run_by_agent and failure.operation in _OPERATIONS and not failure.timed_out
 
 
-def _killing(incident: Incident, failure: Failure) -> Event | None:
-    """Return the executor's line on the signal that ended the first failed run, or on a run without an answer."""
-    return _of_run(logged_with_result(incident, failure, "agent-killed"), failure) or _unanswered(incident, failure)
+def _kill_event(incident: Incident, failure: Failure) -> Event | None:
+    """Return the executor's line about the signal that killed the agent, or about a run that returned no result."""
+    return _event_for_run(logged_with_result(incident, failure, "agent-killed"), failure) or _run_without_result(
+        incident, failure
+    )
 
 
-def _unanswered(incident: Incident, failure: Failure) -> Event | None:
-    """Return the line of cluster-glue's lrmd on the start of a run that ended without an answer and without a timeout."""
+def _run_without_result(incident: Incident, failure: Failure) -> Event | None:
+    """Return lrmd's line (cluster-glue) for the start of a run that neither returned a result nor timed out."""
     if failure.first.status != _LRM_OP_ERROR:
         return None
-    started = _of_run(logged_for_run(incident, failure, "operation-started"), failure)
+    started = _event_for_run(logged_for_run(incident, failure, "operation-started"), failure)
     if started is None or started.value is None:
         return None
     ended = logged_for_run(incident, failure, "operation-ended", "agent-exited")
@@ -73,7 +75,7 @@ def _unanswered(incident: Incident, failure: Failure) -> Event | None:
     return None if any(event.value == started.value or event.pid == pid for event in ended) else started
 
 
-def _of_run(events: list[Event], failure: Failure) -> Event | None:
+def _event_for_run(events: list[Event], failure: Failure) -> Event | None:
     """Return the event of exactly this run, from the most detailed log."""
     results = [
         event
@@ -88,33 +90,34 @@ def _of_run(events: list[Event], failure: Failure) -> Event | None:
 
 def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]) -> Finding:
     first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
-    memory = logged_with_result(incident, first, "oom-kill")[:1]
+    oom_kills = logged_with_result(incident, first, "oom-kill")[:1]
     return Finding(
         confidence=CAUSE_UNKNOWN if signal else LIKELY,
         title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
         if signal
         else failure_title(failures, Phrase("its agent was killed by a signal")),
-        cause=Phrase.joined([_ENDED, *(_for_memory(event) for event in memory)]),
-        evidence=quotes(incident, (*killed, *memory)),
-        remedy=(*_find_killer(incident, failures, memory), *clean_up(incident, failures)),
+        cause=Phrase.joined([_ENDED, *(_oom_sentence(event) for event in oom_kills)]),
+        evidence=quotes(incident, (*killed, *oom_kills)),
+        remedy=(*_find_killer(incident, failures, oom_kills), *cleanup_steps(incident, failures)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
     )
 
 
-def _find_killer(incident: Incident, failures: list[Failure], memory: list[Event]) -> Iterator[str]:
-    first, at = failures[0], where(failures)
-    if memory:
-        yield Phrase("Find out what used up the memory{where}.", where=at)
+def _find_killer(incident: Incident, failures: list[Failure], oom_kills: list[Event]) -> Iterator[str]:
+    first, location = failures[0], where(failures)
+    if oom_kills:
+        yield Phrase("Find out what used up the memory{where}.", where=location)
     elif has_kernel_log(incident, first.node, first.time_us):
-        yield Phrase("Find out what killed it{where}: a person, or a watchdog.", where=at)
+        yield Phrase("Find out what killed it{where}: a person, or a watchdog.", where=location)
     else:
         yield Phrase(
-            "Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:", where=at
+            "Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
+            where=location,
         )
         yield kernel_log(incident, first.resource, first.time_us)
 
 
-def _for_memory(event: Event) -> Phrase:
+def _oom_sentence(event: Event) -> Phrase:
     """Return the sentence on the process that the kernel killed, which can be the agent or a process that it started."""
     return Phrase(
         "At the same time, the machine ran out of memory, and the kernel killed {process}.", process=event.value
@@ -142,9 +145,9 @@ def _is_silent(incident: Incident, failure: Failure) -> bool:
 
 def _ended_run(incident: Incident, failure: Failure) -> Event | None:
     """Return the executor's line on the end of the run, unless a log of the node lost lines at that time."""
-    if logged_for_run(incident, failure, "log-lost") or _killing(incident, failure):
+    if logged_for_run(incident, failure, "log-lost") or _kill_event(incident, failure):
         return None
-    return _of_run(logged_with_result(incident, failure, "operation-ended"), failure)
+    return _event_for_run(logged_with_result(incident, failure, "operation-ended"), failure)
 
 
 def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
@@ -161,23 +164,23 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
         evidence=quotes(incident, runs),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
 
 
 class SilentResultMeaning(NamedTuple):
-    """The meaning of an agent's silent answer."""
+    """The meaning of a return code that comes without a message."""
 
     title: Phrase
     cause: Phrase
-    look: Phrase
+    instruction: Phrase
     command: Command
 
 
 _PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
-_ANSWERS = {
+_AGENT_MEANINGS = {
     ("apache", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("its status page did not answer as expected"),
         Phrase(
@@ -204,8 +207,8 @@ _ANSWERS = {
     ),
 }
 _AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
-# Of any agent: OCF resource agent API, "Exit Status Codes".
-_OF_ANY_AGENT: dict[int, SilentResultMeaning] = {
+# Meanings for any agent: OCF resource agent API, "Exit Status Codes".
+_GENERIC_MEANINGS: dict[int, SilentResultMeaning] = {
     OcfRc.INSUFFICIENT_PRIV: SilentResultMeaning(
         Phrase("insufficient privileges: its agent cannot be executed, or is denied access to something"),
         Phrase(
@@ -234,21 +237,24 @@ def meaning_of(failure: Failure) -> SilentResultMeaning | None:
     """
     if failure.timed_out or failure.rc is None:
         return None
-    for (agent, operation, rc), answer in _ANSWERS.items():
+    for (agent, operation, rc), answer in _AGENT_MEANINGS.items():
         is_agent = failure.agent_type == agent or (failure.agent_type is None and agent in failure.resource.lower())
         if is_agent and (operation, rc) == (failure.operation, failure.rc):
             return answer
-    return _OF_ANY_AGENT.get(failure.rc)
+    return _GENERIC_MEANINGS.get(failure.rc)
 
 
 def steps_of(incident: Incident, failure: Failure, answer: SilentResultMeaning) -> tuple[str, ...]:
     """Return how to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
-    return answer.look, answer.command.filled(parameters) or answer.command
+    return answer.instruction, answer.command.filled(parameters) or answer.command
 
 
 def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
-    """Yield the causes of a bare 5 (not installed); the agent itself is there if it runs another resource on that node."""
+    """Yield the possible causes of rc 5 (not installed) without a message.
+
+    The agent exists if it runs another resource there.
+    """
     node = failure.node or Phrase("the node")
     if other := _working_agents(incident).get((failure.agent, failure.node)):
         yield Part(
@@ -273,7 +279,7 @@ def _working_agents(incident: Incident) -> dict[tuple[str | None, str | None], s
     return {(state.agent, state.node): state.id for state in working}
 
 
-def failed_alike(incident: Incident, failure: Failure) -> Iterator[Part]:
+def simultaneous_failures(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
     others = _failed_together(incident, _result(failure)).get(failure)
     if not (others and failure.node):
@@ -297,30 +303,30 @@ def _result(failure: Failure) -> Hashable:
 
 @per_incident
 def _by_result(incident: Incident) -> dict[Hashable, list[Failure]]:
-    """Return the failures that have a time, in its order, by node, operation and result."""
+    """Group the dated failures by node, operation and result, in chronological order."""
     return grouped((failure for failure in failures(incident) if failure.time_us is not None), _result)
 
 
 @per_incident
 def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]:
-    """Return for each failure with a result the list of the other resources that had it at about the same time.
+    """Map each failure with this result to the other resources that failed in the same way at about the same time.
 
-    One window moves over all of them, since thousands of resources can fail in the same second.
+    This uses a sliding window, since thousands of resources can fail in the same second.
     """
-    alike = _by_result(incident).get(result, [])
-    coming, inside = deque(alike), deque[Failure]()
-    near: Counter[str] = Counter()
+    same_result = _by_result(incident).get(result, [])
+    upcoming, window = deque(same_result), deque[Failure]()
+    counts: Counter[str] = Counter()
     found = {}
-    for failure in alike:
+    for failure in same_result:
         now_us = failure.time_us or 0
-        while coming and (coming[0].time_us or 0) <= now_us + FAILURES_TOGETHER:
-            inside.append(coming.popleft())
-            near[inside[-1].resource] += 1
-        while (inside[0].time_us or 0) < now_us - FAILURES_TOGETHER:
-            gone = inside.popleft().resource
-            near[gone] -= 1
-            if not near[gone]:
-                del near[gone]
-        if len(near) > 1:
-            found[failure] = abbreviated_list_of((name for name in near if name != failure.resource), len(near) - 1)
+        while upcoming and (upcoming[0].time_us or 0) <= now_us + FAILURES_TOGETHER:
+            window.append(upcoming.popleft())
+            counts[window[-1].resource] += 1
+        while (window[0].time_us or 0) < now_us - FAILURES_TOGETHER:
+            gone = window.popleft().resource
+            counts[gone] -= 1
+            if not counts[gone]:
+                del counts[gone]
+        if len(counts) > 1:
+            found[failure] = abbreviated_list_of((name for name in counts if name != failure.resource), len(counts) - 1)
     return found

@@ -1,4 +1,4 @@
-"""Failures that only a status shows: without the operation that failed, or long after they were over.
+"""Reports what only a status shows: pending starts, FAILED resources without details, and stale failures.
 
 Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
 """
@@ -40,7 +40,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         words = {"resource": name, "node": node, "seconds": length_us // SECOND}
         after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
         lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
-        said = [(line, agent_line_message(line)) for line in lines]
+        messages = [(line, agent_line_message(line)) for line in lines]
         yield Finding(
             confidence=CAUSE_UNKNOWN,
             title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
@@ -49,7 +49,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
             ),
             parts=tuple(
                 Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
-                for line, text in said
+                for line, text in messages
             ),
             resource=name,
             node=node,

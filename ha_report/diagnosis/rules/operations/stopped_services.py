@@ -12,7 +12,7 @@ from ha_report.diagnosis.advice import journal, look_closer, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.findings.from_explanation import quotation
-from ha_report.diagnosis.findings.from_failures import clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.service_endings import request_to_end
@@ -54,8 +54,8 @@ _NETWORK = when_used(
     r"|systemd-networkd.*(?:Lost carrier|Removing)"
 )
 
-_ENDS = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
-_OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
+_STOP_COMMAND = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
+_PROCESS_WORDS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
 _REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
 
 
@@ -69,7 +69,7 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
         incident, lambda failure: monitor_found_stopped(failure) and _is_address(incident, failure)
     ):
         if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
-            yield finding_from(incident, failures, _address(incident, failures))
+            yield finding_from(incident, failures, _address_conclusion(incident, failures))
 
 
 @rule("service-died")
@@ -80,16 +80,19 @@ def service_died(incident: Incident) -> Iterator[Finding]:
     ):
         first = failures[0]
         if not (first.is_remote_connection or first.is_fence_device or _was_stopped(incident, first)):
-            yield from findings_on(incident, failures, partial(_service, incident))
+            yield from findings_on(incident, failures, partial(_service_conclusion, incident))
 
 
 def _is_address(incident: Incident, failure: Failure) -> bool:
-    """Say whether a resource is an address; its name proves nothing if its agent speaks of a process, or of an error."""
+    """Say whether a resource is an IP address.
+
+    Its name is not trusted if the agent mentions a process or another error.
+    """
     if not is_address(failure):
         return False
     reason = reported_reason(incident, failure) or ""
     has_other_reason = failure.agent_type is None and clarity(reason) >= Clarity.TROUBLE and "findif" not in reason
-    return not (_OF_PROCESS.search(reason) or has_other_reason)
+    return not (_PROCESS_WORDS.search(reason) or has_other_reason)
 
 
 def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
@@ -119,12 +122,12 @@ def _last_good(incident: Incident, failure: Failure) -> Event | None:
     )
 
 
-def _address(incident: Incident, failures: list[Failure]) -> Finding:
+def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = (parameters_of(incident, first.resource) or {}).get("ip")
     last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
     shared = any(
-        resource.id == first.resource for several in duplicate_addresses(incident).values() for resource in several
+        resource.id == first.resource for resources in duplicate_addresses(incident).values() for resource in resources
     )
     node = listed(failure.node or Phrase("its node") for failure in failures)
     removed = Phrase(
@@ -132,7 +135,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
         node=node,
     )
     doubts = [*_other_reasons(incident, first, address, node)]
-    said = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
+    quotations = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
     return Finding(
         confidence=CERTAIN if last is not None and not (doubts or shared) else LIKELY,
         title=Phrase(
@@ -141,7 +144,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
             where=where(failures),
             address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
         ),
-        cause=Phrase.joined([removed, *doubts, *said]),
+        cause=Phrase.joined([removed, *doubts, *quotations]),
         evidence=(*quotes(incident, [last, preceding_address_stop(incident, first)]), *lines),
         remedy=(
             Phrase(
@@ -151,7 +154,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
                 node=node,
             ),
             networking.KEEP_SECONDARIES,
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         verify=(
             Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
@@ -184,20 +187,22 @@ def _other_reasons(incident: Incident, failure: Failure, address: str | None, no
         )
 
 
-def _service(incident: Incident, failures: list[Failure]) -> Finding:
+def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(incident, first)
-    last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
-    of_service = [
-        line for line in near if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
+    last, nearby = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
+    service_lines = [
+        line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
     ]
-    lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
+    lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
     request = request_to_end(incident, trouble)
-    command = _command_to_end(incident, trouble)
-    how = _how(lines) or (_TOLD if request or command else None)
-    is_open = how == _CRASHED or (how in (_STOPPED, _TOLD) and not command)  # why it crashed, or who stopped it
+    command = _stop_command(incident, trouble)
+    how = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
+    is_cause_unknown = how == _CRASHED or (
+        how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY) and not command
+    )  # why it crashed, or who stopped it
     return Finding(
-        confidence=LIKELY if how is None or not of_service else CAUSE_UNKNOWN if is_open else CERTAIN,
+        confidence=LIKELY if how is None or not service_lines else CAUSE_UNKNOWN if is_cause_unknown else CERTAIN,
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
             resource=first.resource,
@@ -218,16 +223,22 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
         parts=(quotation(incident, trouble, request),) if request else (),
         evidence=(*quotes(incident, [last]), *lines),
         remedy=(
-            *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
+            *(
+                _manual_stop_steps
+                if command
+                else _find_requester_steps
+                if how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
+                else _find_cause_steps
+            )(incident, failures),
             *steps_for_data(incident, first),
-            *clean_up(incident, failures),
+            *cleanup_steps(incident, failures),
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
 
 
-def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
-    """Return the command by which somebody ended the service, shortly before a monitor found it gone."""
+def _stop_command(incident: Incident, trouble: Trouble) -> Change | None:
+    """Return the command that somebody ran to stop the service shortly before the monitor failed."""
     if (period := trouble.period) is None:
         return None
     changes = changes_of(incident)
@@ -235,12 +246,16 @@ def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
     for change in changes[first:last]:
         command = change.command or ""
         is_by_hand = change.kind == COMMAND and change.node == trouble.node and not command.startswith(("crm", "pcs"))
-        if is_by_hand and _ENDS.search(command) and not trouble.speakers.isdisjoint(re.findall(r"[a-z]{3,}", command)):
+        if (
+            is_by_hand
+            and _STOP_COMMAND.search(command)
+            and not trouble.speakers.isdisjoint(re.findall(r"[a-z]{3,}", command))
+        ):
             return change
     return None
 
 
-def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _find_cause_steps(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     if has_log(incident, first.node, first.time_us, *SYSTEM_LOGS):
         yield from look_closer(incident, first.resource, first.node, first.time_us)
@@ -252,14 +267,14 @@ def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
 
 
-def _by_hand(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _manual_stop_steps(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
     yield Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=failures[0].resource,
     )
 
 
-def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _find_requester_steps(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
         "Find out who stopped it on {node}: an administrator, a package upgrade or a configuration tool:",
@@ -268,15 +283,15 @@ def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
 
 
-_STOPPED = Phrase("stopped by systemd")
-_TOLD = Phrase("stopped from outside the cluster")
+_STOPPED_BY_SYSTEMD = Phrase("stopped by systemd")
+_STOPPED_EXTERNALLY = Phrase("stopped from outside the cluster")
 _CRASHED = Phrase("it crashed")
 
 
-def _how(lines: list[Evidence]) -> str | None:
+def _termination_clause(lines: list[Evidence]) -> str | None:
     text = " ".join(line.text for line in lines)
     if _OUT_OF_MEMORY.search(text):
         return Phrase("killed by the kernel because memory ran out")
     if "segfault" in text or "core dumped" in text:
         return _CRASHED
-    return _STOPPED if "systemd[1]: Stopp" in text else None
+    return _STOPPED_BY_SYSTEMD if "systemd[1]: Stopp" in text else None

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
-from ha_report.diagnosis.findings.from_failures import clean_up, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.operations.silent_agents import failed_alike
+from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failures
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import quotes, results_of
@@ -31,7 +31,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.translation import Phrase
 
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
-_RAN = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
+_EXEC_TIME = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
 _SHORTEST_ADVISED_S = 60
 
 
@@ -42,31 +42,35 @@ def operation_timeout(incident: Incident) -> Iterator[Finding]:
     Either the agent hung, or the host was slow, or the timeout is too short.  The agent's last messages, and other lines of
     the same half minute, can show which.
     """
-    are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}  # for failure-still-listed
-    for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in are_over):
-        yield from findings_on(incident, failures, partial(_why, incident))
+    past_failures = {
+        stale.failure for stale in stale_failures(incident) if stale.only_shown
+    }  # for failure-still-listed
+    for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in past_failures):
+        yield from findings_on(incident, failures, partial(_conclusion, incident))
 
 
 def _is_timeout(failure: Failure) -> bool:
     return failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
 
 
-def _why(incident: Incident, failures: list[Failure]) -> Finding:
+def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    limit, source = _limit(incident, first)
+    limit, source = _timeout_ms(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
     trouble = from_failures.trouble_of_failure(incident, first)
-    in_vain = is_stuck(incident, trouble)
-    busy = [] if in_vain else logged_for_run(incident, first, "load-high")
-    load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
-    progress = None if in_vain else last_progress(incident, trouble)
-    places = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
-    logged = [line for place in places for line in agent_lines_before_result(incident, first.resource, place)][-2:]
+    is_hung = is_stuck(incident, trouble)
+    busy = [] if is_hung else logged_for_run(incident, first, "load-high")
+    load = () if is_hung else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
+    progress = None if is_hung else last_progress(incident, trouble)
+    sources = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
+    logged = [
+        line for line_source in sources for line in agent_lines_before_result(incident, first.resource, line_source)
+    ][-2:]
     has_clue = bool(reason or busy or leads_of(incident, trouble))
     working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
-    longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
-    more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
+    advised_s = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
+    more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
@@ -80,7 +84,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
         cause=Phrase.joined([_last_messages(logged) if logged or not has_clue else "", working]),
         parts=(
             *([Part(Aspect.OPEN, Phrase("The host was under load at that time."), load)] if load else ()),
-            *failed_alike(incident, first),
+            *simultaneous_failures(incident, first),
         ),
         claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
         evidence=(
@@ -89,11 +93,11 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
-            *(() if in_vain else more_time),
-            *clean_up(incident, failures),
+            *(() if is_hung else more_time),
+            *cleanup_steps(incident, failures),
         ),
         verify=()
-        if in_vain
+        if is_hung
         else (
             Phrase("Its run time (exec-time) must stay well below the timeout:"),
             watch_operations(incident),
@@ -114,13 +118,13 @@ def _last_messages(logged: list[Evidence]) -> Phrase:
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
-def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
+def _timeout_ms(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
     """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
     resource = resource_of(incident, failure.resource)
     named = [each for each in resource.operations if each.name == failure.operation] if resource else []
-    fitting = [each for each in named if each.interval_ms == failure.first.interval_ms] or named
-    if fitting and fitting[0].timeout_ms is not None:
-        return fitting[0].timeout_ms, fitting[0].source
+    matching = [each for each in named if each.interval_ms == failure.first.interval_ms] or named
+    if matching and matching[0].timeout_ms is not None:
+        return matching[0].timeout_ms, matching[0].source
     texts = [failure.reason or "", *(event.text for event in _executor_lines(incident, failure))]
     texts += [incident.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
     return next(filter(None, map(timeout_ms_in, texts)), None), None
@@ -128,10 +132,10 @@ def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | N
 
 def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None) -> int:
     """Return the longest timeout or duration of the operation in seconds, so that the advised timeout is not shorter."""
-    places = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
+    sources = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
     # crm_mon of Pacemaker 1.1 has the duration on the next line.
-    texts = [line.text for place in places for line in incident.quotes.around(place, 0, 1)]
-    found = [match for text in texts if (match := _RAN.search(text))]
+    texts = [line.text for line_source in sources for line in incident.quotes.around(line_source, 0, 1)]
+    found = [match for text in texts if (match := _EXEC_TIME.search(text))]
     return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in found)]) // 1000
 
 
@@ -145,10 +149,12 @@ def _interval_s(incident: Incident, failure: Failure) -> int | None:
 
 def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     """Return the executor's own line on the timeout."""
-    near = timeouts_from(incident, failure)
-    by_line = _writers_by_line(incident, failure.resource)  # the host can have another name than its node
+    timeout_events = timeouts_from(incident, failure)
+    by_line = _writers_by_line(incident, failure.resource)  # the host name can differ from the node name
     writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}
-    lines = [event for event in near if event.writer in writers and event.resource == failure.first.resource][:2]
+    lines = [event for event in timeout_events if event.writer in writers and event.resource == failure.first.resource][
+        :2
+    ]
     # Pacemaker 1.1 logs two lines, of which the second has the timeout.
     return sorted(lines, key=lambda event: timeout_ms_in(event.text) is None)[:1]
 

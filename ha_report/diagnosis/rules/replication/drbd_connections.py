@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.findings.from_failures import clean_up, joined
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_type, configurations
@@ -32,9 +32,9 @@ def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
     sides: dict[str, list[_Side]] = {}
     for node, connection in drbd_connections(incident):
         sides.setdefault(connection.device, []).append((node, connection))
-    for device, both in sides.items():
-        if any(connection.state == GIVEN_UP for _, connection in both):
-            yield _finding(incident, device, both)
+    for device, device_sides in sides.items():
+        if any(connection.state == GIVEN_UP for _, connection in device_sides):
+            yield _finding(incident, device, device_sides)
 
 
 def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
@@ -59,14 +59,14 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
             *(() if behind else _roles(sides)),
         ),
         resource=name,
-        evidence=joined(
+        evidence=merge_evidence(
             quotes(incident, [connection.source for _, connection in sides]),
             quotes(incident, detected),
             quotes(incident, [sources_of(failure)[0] for failure in failed]),
         ),
         remedy=(
             *_reconnect(resource, show_state, current, behind),
-            *(clean_up(incident, failed) if failed else ()),
+            *(cleanup_steps(incident, failed) if failed else ()),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
         ),
         verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), show_state, watch(incident)),
@@ -108,7 +108,7 @@ def _names(sides: list[_Side]) -> str:
 
 
 def _resource(incident: Incident, device: str) -> str | None:
-    """Return the name of the DRBD resource; None if it is not sure, since commands with a wrong name discard good data."""
+    """Return the DRBD resource's name, or None if it is ambiguous: commands with a wrong name would discard good data."""
     if not device.removeprefix("drbd").isdigit():
         return device
     devices = {connection.device for _, connection in drbd_connections(incident)}
@@ -118,7 +118,7 @@ def _resource(incident: Incident, device: str) -> str | None:
 
 
 def _reconnect(resource: str | None, show_state: Command, current: list[_Side], behind: list[_Side]) -> Iterator[str]:
-    """Yield how to connect the nodes again; the side with older data gives its changes up."""
+    """Yield the steps to reconnect the nodes. The side with older data discards its changes."""
     yield Phrase("Do not force either node to become primary. Compare both nodes, and back up the current data:")
     yield show_state
     if current and behind:

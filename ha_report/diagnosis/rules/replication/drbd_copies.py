@@ -38,12 +38,12 @@ class DrbdCopy(NamedTuple):
 @rule("drbd-out-of-sync")
 def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
-    given_up = {row.device for _, row in drbd_connections(incident) if row.state == GIVEN_UP}
-    copies = (copy for copy in _stale_copies(incident) if copy.device not in given_up)
+    standalone = {row.device for _, row in drbd_connections(incident) if row.state == GIVEN_UP}
+    copies = (copy for copy in _stale_copies(incident) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer
-        for same in grouped(named, lambda copy: copy.node).values():
-            yield _stale_finding(incident, max(same, key=lambda copy: copy.synced_percent or 0))
+        for node_copies in grouped(named, lambda copy: copy.node).values():
+            yield _stale_finding(incident, max(node_copies, key=lambda copy: copy.synced_percent or 0))
 
 
 def _last_connections(incident: Incident) -> list[tuple[str | None, DrbdConnection]]:
@@ -67,7 +67,7 @@ def _stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
     for node, row in _last_connections(incident):
         if row.disk in _UNUSABLE:
             yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, row.synced_percent)
-        # DRBD marks a peer as Outdated when it leaves in good order, as for a standby.
+        # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
         if row.peer_disk in _UNUSABLE and row.state not in ("Connecting", "WFConnection"):
             yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, row.synced_percent)
     for event in _last_changes(incident, "drbd-peer-disk"):
@@ -103,15 +103,15 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
 @rule("drbd-no-quorum")
 def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
-    without = ((node, row) for node, row in _last_connections(incident) if not row.has_quorum)
-    for (node, device), sides in grouped(without, lambda side: (side[0], side[1].device)).items():
+    inquorate = ((node, row) for node, row in _last_connections(incident) if not row.has_quorum)
+    for (node, device), sides in grouped(inquorate, lambda side: (side[0], side[1].device)).items():
         rows = [row for _, row in sides]
-        away = [row for row in rows if row.state != "Connected"]
-        peers = listed(row.peer for row in away if row.peer)
+        disconnected = [row for row in rows if row.state != "Connected"]
+        peers = listed(row.peer for row in disconnected if row.peer)
         yield _quorum_finding(node, device)._replace(
             severity="error" if rows[0].role == "Primary" else "warning",
             cause=Phrase("It is not connected to {peers}.", peers=peers) if peers else "",
-            evidence=quotes(incident, [rows[0].disk_source, *(row.source for row in away)]),
+            evidence=quotes(incident, [rows[0].disk_source, *(row.source for row in disconnected)]),
         )
     for event in _last_changes(incident, "drbd-quorum"):
         if event.value == "no":

@@ -35,7 +35,7 @@ class Replication(NamedTuple):
 
     sid: str
     not_in_sync: list[str]  # nodes with the sync state SFAIL
-    alone: list[str]  # nodes with a database without replication
+    without_replication: list[str]  # nodes with a database without replication
 
 
 @rule("hana-replication")
@@ -45,16 +45,18 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
     The agent starts or promotes a database only if the replication shows which one has the latest data.
     """
     for replication in _replications(incident):
-        if not replication.not_in_sync and not replication.alone:
+        if not replication.not_in_sync and not replication.without_replication:
             continue
         draft, lines = _draft(incident, replication), _lines(incident, replication)
-        failed = list(related_failures(incident, _is_of_hana, whole=True))
+        failed = list(related_failures(incident, _is_hana_database, whole=True))
         for failures in failed:
-            why = draft._replace(confidence=LIKELY, title=failure_title(failures, draft.title), cause=_NEEDS_SYNC)
-            finding = finding_from(incident, failures, why)
+            conclusion = draft._replace(
+                confidence=LIKELY, title=failure_title(failures, draft.title), cause=_NEEDS_SYNC
+            )
+            finding = finding_from(incident, failures, conclusion)
             yield finding._replace(evidence=(*finding.evidence, *lines))
         if not failed:
-            node = (replication.alone or replication.not_in_sync)[0]
+            node = (replication.without_replication or replication.not_in_sync)[0]
             yield draft._replace(
                 severity="warning", parts=(Part(Aspect.MEANING, _NO_FAILOVER),), node=node, evidence=lines
             )
@@ -72,7 +74,7 @@ def _replications(incident: Incident) -> Iterator[Replication]:
         yield Replication(sid, failed, [node for node, mode in modes.items() if mode == [_NO_REPLICATION]])
 
 
-def _is_of_hana(failure: Failure) -> bool:
+def _is_hana_database(failure: Failure) -> bool:
     """Say whether the resource is a HANA database: by its agent, or if that is not known, by its name."""
     if failure.agent is not None:
         return failure.agent_type in _AGENTS
@@ -80,10 +82,10 @@ def _is_of_hana(failure: Failure) -> bool:
 
 
 def _state(replication: Replication) -> str:
-    if replication.alone:
+    if replication.without_replication:
         return Phrase(
             "HANA is not part of any system replication on {nodes} (role N, standalone)",
-            nodes=listed(replication.alone),
+            nodes=listed(replication.without_replication),
         )
     return Phrase(
         "HANA's system replication is broken: {nodes} is not in sync (SFAIL)", nodes=listed(replication.not_in_sync)
@@ -91,7 +93,7 @@ def _state(replication: Replication) -> str:
 
 
 def _draft(incident: Incident, replication: Replication) -> Finding:
-    """Return what holds with and without failures."""
+    """Return the draft finding that is used whether or not operations failed."""
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
     return Finding(
         confidence=CERTAIN,
@@ -110,5 +112,5 @@ def _draft(incident: Incident, replication: Replication) -> Finding:
 
 
 def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
-    roles = line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.alone else ()
+    roles = line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.without_replication else ()
     return (*line_of(incident, "SFAIL"), *roles)

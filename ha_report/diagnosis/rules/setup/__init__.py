@@ -1,1 +1,1 @@
-"""Rules on what may happen, and on what the files lack."""
+"""Rules about configuration risks, known bugs and missing logs."""

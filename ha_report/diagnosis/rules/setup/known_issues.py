@@ -27,7 +27,7 @@ from ha_report.knowledge.model import KnownIssue
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
-Symptom = Callable[[Incident], tuple[Evidence, ...]]
+BugDetector = Callable[[Incident], tuple[Evidence, ...]]
 
 _WEEK_MS = 7 * 24 * 3600 * 1000
 _MOST_QUOTED = 2  # lines of a kind
@@ -55,7 +55,7 @@ def known_issue(incident: Incident) -> Iterator[Finding]:
 
 def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
     """Return the sentence on an issue: its effect, its CVE, and the release that fixes it for this version."""
-    words = {"what": Phrase(issue.what), "fixed": _fixed(issue, version)}
+    words = {"what": Phrase(issue.what), "fixed": _fix_status(issue, version)}
     return (
         Phrase("{what} ({name}, {fixed}).", name=issue.cve, **words)
         if issue.cve
@@ -67,8 +67,8 @@ def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]
     """Return the versions of all programs that have known issues, with the line that shows each, if there is one."""
     programs = {issue.program for issue in base.known_issues()}
     found: dict[tuple[str, str], tuple[Evidence, ...]] = {}
-    for described in incident.facts:
-        packages = described.facts.packages if isinstance(described.facts, VersionFacts) else {}
+    for file in incident.facts:
+        packages = file.facts.packages if isinstance(file.facts, VersionFacts) else {}
         for package, (version, source) in sorted(packages.items()):
             key = program_of(package), version.rpartition(":")[2]  # without Debian's epoch
             if key[0] in programs and key not in found:
@@ -85,7 +85,7 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
         confidence=POSSIBLE if issue.id in UNSPECIFIC else LIKELY,
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
         cause=Phrase("The quoted lines match this bug."),
-        parts=(Part(Aspect.OPEN, doubt if issue.id in UNSPECIFIC else ""), Part(Aspect.OPEN, _packages(version))),
+        parts=(Part(Aspect.OPEN, doubt if issue.id in UNSPECIFIC else ""), Part(Aspect.OPEN, _backport_note(version))),
         evidence=tuple(dict.fromkeys(proof)),
         remedy=(_update([issue], version),),
         references=(_reference(issue),),
@@ -99,7 +99,7 @@ def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[E
         confidence=POSSIBLE,
         title=_title(issues, version),
         cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
-        parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _packages(version)])),),
+        parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _backport_note(version)])),),
         evidence=source,
         remedy=(_update(issues, version),),
         references=tuple(map(_reference, issues)),
@@ -109,7 +109,7 @@ def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[E
 def _title(issues: Sequence[KnownIssue], version: str) -> Phrase:
     program = issues[0].program
     if len(issues) == 1:
-        fixed = _fixed(issues[0], version)
+        fixed = _fix_status(issues[0], version)
         return Phrase("{program} {version} has a known bug, {fixed}", program=program, version=version, fixed=fixed)
     return Phrase(
         "{program} {version} has {count} known bugs, fixed in later releases",
@@ -119,7 +119,7 @@ def _title(issues: Sequence[KnownIssue], version: str) -> Phrase:
     )
 
 
-def _fixed(issue: KnownIssue, version: str) -> Phrase:
+def _fix_status(issue: KnownIssue, version: str) -> Phrase:
     affected = affected_range(issue, version)
     release = affected.fixed if affected else None
     if release is None:
@@ -129,7 +129,7 @@ def _fixed(issue: KnownIssue, version: str) -> Phrase:
     return Phrase("fixed in {release}", release=release)
 
 
-def _packages(version: str) -> Phrase:
+def _backport_note(version: str) -> Phrase:
     """Return the sentence that a distribution may have added the fix to its package."""
     if is_package_version(version):
         return Phrase(
@@ -143,8 +143,8 @@ def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
     program, release = issues[0].program, best_release(issues, version)
     if release is None:
         return _without_update(issues, version)
-    left = ", ".join(issue.cve or issue.id for issue in remaining_issues(issues, release))
-    unfixed = Phrase("Upstream has no fix for {issues} in that release.", issues=left) if left else ""
+    unfixed_names = ", ".join(issue.cve or issue.id for issue in remaining_issues(issues, release))
+    unfixed = Phrase("Upstream has no fix for {issues} in that release.", issues=unfixed_names) if unfixed_names else ""
     return Phrase.joined([_update_to(program, release), unfixed])
 
 
@@ -178,8 +178,8 @@ def _reference(issue: KnownIssue) -> str:
     return f"{issue.id} {issue.cve}: {issue.reference}" if issue.cve else f"{issue.id}: {issue.reference}"
 
 
-def _event(pattern: str, *kinds: str) -> Symptom:
-    """Return the symptom that the text of an event of these kinds matches."""
+def _event(pattern: str, *kinds: str) -> BugDetector:
+    """Return a detector for events of these kinds whose text matches `pattern`."""
     regex = when_used(pattern)
 
     def search(incident: Incident) -> tuple[Evidence, ...]:
@@ -190,13 +190,13 @@ def _event(pattern: str, *kinds: str) -> Symptom:
     return search
 
 
-def _crash(daemon: str) -> Symptom:
-    """Return the symptom that a daemon crashed."""
+def _crash(daemon: str) -> BugDetector:
+    """Return a detector for a crash of a daemon."""
     return _event(daemon, "daemon-died", "segfault")
 
 
-def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _failure: True) -> Symptom:
-    """Return the symptom that an operation failed with a message of its agent that matches."""
+def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _failure: True) -> BugDetector:
+    """Return a detector for failed operations with an agent message that matches `pattern`."""
     regex = when_used(pattern)
 
     def search(incident: Incident) -> tuple[Evidence, ...]:
@@ -237,7 +237,7 @@ def _impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
     return quotes(incident, wrong[:_MOST_QUOTED])
 
 
-SYMPTOMS: dict[str, Symptom] = {
+SYMPTOMS: dict[str, BugDetector] = {
     "I-10": _agent_message("More than 1 routes match"),
     "I-24": _agent_message("lvs_ipv6_addrlabel|does not support lvs"),
     "I-25": _address_not_found,

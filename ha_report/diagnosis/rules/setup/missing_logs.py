@@ -43,7 +43,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
     writers = (
         {event.writer for event in incident.event_rows} if missing else set()
-    )  # a central log has those of several
+    )  # a central log has lines from several nodes
     missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
         yield _gap(
@@ -68,16 +68,16 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                 (Phrase("Collect the logs for that time, or provide the rotated ones (such as pacemaker.log-*.gz)."),),
             )
             break
-    cut = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
-    if cut:
+    truncated = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
+    if truncated:
         yield _gap(
             Phrase(
                 "{count} could not be read to the end: {paths}",
-                count=plural(len(cut), "file"),
-                paths=listed(file.path for file in cut[:3]),
+                count=plural(len(truncated), "file"),
+                paths=listed(file.path for file in truncated[:3]),
             ),
-            f"{cut[0].skipped}.",
-            cut[0].node,
+            f"{truncated[0].skipped}.",
+            truncated[0].node,
             (Phrase("Get an undamaged copy."),),
         )
 
@@ -98,7 +98,7 @@ def _covers(files: list[InputFile], time_us: int) -> bool:
 
 
 def _why_not_covered(files: list[InputFile], time_us: int) -> str:
-    """Return where the logs end or begin; whether a window, a rotation or damage cut them, they do not show."""
+    """Return a sentence that says when the logs end or begin. They do not show why they were cut."""
     if ends := [file.last_time_us for file in files if file.last_time_us and file.last_time_us < time_us]:
         return Phrase(
             "They break off at {time}, so the lines that show the reason are missing.", time=format_time(max(ends))

@@ -1,9 +1,9 @@
-"""Risks in the configuration, as prevention: the checks of `ha_report/diagnosis/checks/` that bear on an incident."""
+"""Reports configuration risks, by running the checks in `ha_report/diagnosis/checks/` that are relevant to the incident."""
 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
-from ha_report.diagnosis.checks.run import faults_of, in_words
+from ha_report.diagnosis.checks.run import fault_result, faults_of
 from ha_report.diagnosis.checks.verdicts import Violation
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
 from ha_report.diagnosis.rule_definition import rule
@@ -19,7 +19,7 @@ from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CERTAIN
 
-# Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
+# Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
 _ALWAYS = (
     ("fencing", "fencing-action"),
     ("corosync", "quorum-policy"),
@@ -54,27 +54,31 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
         *_ALWAYS,
     ]
     for subject, check in checks:
-        yield from (_finding(in_words(incident, subject, check, row)) for row in faults_of(incident, subject, check))
+        yield from (
+            _finding(fault_result(incident, subject, check, row)) for row in faults_of(incident, subject, check)
+        )
     yield from _on_failed_resources(incident)
 
 
 def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
     failed = {base_name(row.resource) for row in incident.failed_operations}
-    late = {(base_name(row.resource), row.operation) for row in incident.failed_operations if row.status == TIMED_OUT}
-    late -= {  # more time would not have helped these
+    timed_out = {
+        (base_name(row.resource), row.operation) for row in incident.failed_operations if row.status == TIMED_OUT
+    }
+    timed_out -= {  # more time would not have helped these
         (failure.resource, failure.operation)
         for failure in failures(incident)
         if failure.timed_out and has_given_up(incident, from_failures.trouble_of_failure(incident, failure))
     }
 
-    def bears(fault: Violation) -> bool:
+    def is_relevant(fault: Violation) -> bool:
         if "operation" in fault.words:
-            return (fault.resource, fault.words["operation"]) in late
+            return (fault.resource, fault.words["operation"]) in timed_out
         return not failed.isdisjoint(primitives_in(incident, fault.resource or ""))
 
-    for subject, check in (*(_AFTER_FAILURE if failed else ()), *(_AFTER_TIMEOUT if late else ())):
-        faults = filter(bears, faults_of(incident, subject, check))
-        yield from (_finding(in_words(incident, subject, check, fault)) for fault in faults)
+    for subject, check in (*(_AFTER_FAILURE if failed else ()), *(_AFTER_TIMEOUT if timed_out else ())):
+        faults = filter(is_relevant, faults_of(incident, subject, check))
+        yield from (_finding(fault_result(incident, subject, check, fault)) for fault in faults)
 
 
 def _finding(result: CheckResult) -> Finding:
