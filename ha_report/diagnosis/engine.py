@@ -1,4 +1,7 @@
-"""Runs all rules on an incident, relates their claims in one graph, and ranks those that stay."""
+"""Runs all rules on an incident, links their claims in a graph, drops the redundant ones and ranks the rest.
+
+A claim is a rule's finding before this selection. It is identified by its number, the index in the list of all claims.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from ha_report.diagnosis.claims.graph import Edge
 from ha_report.diagnosis.claims.link_wording import findings_in_words
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
-from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, settled
+from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time
 from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.impact.past_troubles import as_of_now, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
@@ -25,12 +28,12 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 
 
 class Diagnosis(NamedTuple):
-    """The findings on an incident, and how they came about."""
+    """The findings for an incident, and the decisions that led to them."""
 
     findings: list[Finding]  # one for each of `ranks`
-    claims: list[Finding]  # as the rules made them, or as recurrences extend them; their number is their index
+    claims: list[Finding]  # all claims, including dropped ones, indexed by claim number
     edges: list[Edge]
-    ranks: dict[int, Rank]  # of the claims that stay, in order
+    ranks: dict[int, Rank]  # by claim number, for the kept claims, best first
 
 
 def _all_rules() -> tuple[Rule, ...]:
@@ -56,13 +59,13 @@ def findings_of(incident: Incident) -> list[Finding]:
 
 def diagnosis_of(incident: Incident) -> Diagnosis:
     """Return the findings with all claims, edges and ranks."""
-    rows = {rule.id: rule for rule in rules()}
+    rules_by_id = {rule.id: rule for rule in rules()}
     claims: list[Finding] = []
     edges: list[Edge] = []
     kept: dict[int, Finding] = {}
 
     def add(found: Iterable[Finding]) -> None:
-        for finding in [with_outages(incident, as_of_now(settled(incident, each))) for each in found]:
+        for finding in [with_outages(incident, as_of_now(with_recovery_time(incident, each))) for each in found]:
             kept[len(claims)] = finding
             claims.append(finding)
 
@@ -73,35 +76,35 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
 
     add(finding for rule in rules() if not (rule.after_others or rule.last_resort) for finding in rule(incident))
     add(finding for rule in rules() if rule.last_resort for finding in rule(incident, claims))
-    drop(graph.rivals(incident, kept, rows))
-    drop(graph.rival_obstacles(kept))
-    drop(graph.covered(kept))
-    drop(graph.foreshadowed(incident, kept))
-    if has_outage(incident) and all(map(_is_background, kept.values())):
+    drop(graph.rival_edges(incident, kept, rules_by_id))
+    drop(graph.rival_obstacle_edges(kept))
+    drop(graph.covered_message_edges(kept))
+    drop(graph.preceding_monitor_edges(incident, kept))
+    if has_outage(incident) and all(map(_is_bug_notice, kept.values())):
         kept.clear()
     for rule in rules():
         if rule.after_others:
             add(rule(incident, list(kept.values())))
-    for merged, others in list(recurrences(incident, kept, rows)):
+    for merged, others in list(recurrences(incident, kept, rules_by_id)):
         claims[others[0].source] = kept[others[0].source] = merged
         drop(others)
     _demote_harmless(incident, claims, kept)
-    for edge in list(graph.causes(incident, kept)):
+    for edge in list(graph.cause_edges(incident, kept)):
         edges.append(edge)
         kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
-    ranks = _found_cause_first(incident, kept, ranks_of(incident, kept, rows))
+    ranks = _prefer_known_cause(incident, kept, ranks_of(incident, kept, rules_by_id))
     findings = findings_in_words(incident, claims, edges, list(ranks))
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
 
 
 def _demote_harmless(incident: Incident, claims: list[Finding], kept: dict[int, Finding]) -> None:
-    """Turn harmless claims into notices.  This comes late, since only errors compete for a failure."""
+    """Turn harmless claims into notices. This runs late, because only errors compete to explain a failure."""
     for number, finding in list(kept.items()):
         claims[number] = kept[number] = as_notice_if_harmless(incident, finding)
 
 
-def _found_cause_first(incident: Incident, claims: graph.Claims, ranks: dict[int, Rank]) -> dict[int, Rank]:
-    """Return the ranks; a claim without a cause gives way to an equally urgent one with a cause for the same resource."""
+def _prefer_known_cause(incident: Incident, claims: graph.Claims, ranks: dict[int, Rank]) -> dict[int, Rank]:
+    """If the top claim has no cause, promote an equally urgent claim that has a cause for the same resource."""
     first = next(iter(ranks), None)
     if first is None or not claims[first].claim.is_cause_unknown:
         return ranks
@@ -115,6 +118,6 @@ def _found_cause_first(incident: Incident, claims: graph.Claims, ranks: dict[int
     return ranks
 
 
-def _is_background(finding: Finding) -> bool:
-    """Say whether a claim would be taken for the cause of an outage if it were the only finding, though it is none."""
+def _is_bug_notice(finding: Finding) -> bool:
+    """Say whether a claim is only a notice of a known bug. On its own, it would be mistaken for the outage's cause."""
     return finding.claim.topic == Topic.KNOWN_BUG and finding.severity == "notice"

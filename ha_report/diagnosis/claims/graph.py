@@ -56,7 +56,7 @@ class Edge(NamedTuple):
     target: int
 
 
-def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
+def rival_edges(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
     """Yield an edge to each claim whose failures are all explained better by other claims.
 
     Last-resort rules lose. Otherwise confidence decides, then depth, then the number of failures explained.
@@ -82,7 +82,7 @@ def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Ite
             yield Edge(best[min(failure_numbers)], Relation.RIVAL, number)
 
 
-def rival_obstacles(claims: Claims) -> Iterator[Edge]:
+def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each warning that resources may be blocked, if errors already prove that for all of them."""
     held_back = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
     errors = {
@@ -94,7 +94,7 @@ def rival_obstacles(claims: Claims) -> Iterator[Edge]:
             yield Edge(errors[names[0]], Relation.RIVAL, target)
 
 
-def covered(claims: Claims) -> Iterator[Edge]:
+def covered_message_edges(claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each claim about a daemon's message that an error quotes or is known to cause."""
     follows = {row.id: row.follows for row in daemon_symptoms()}
     errors = {
@@ -121,7 +121,7 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
     )
 
 
-def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
+def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
     """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
     all_failures = failures(incident)
     explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
@@ -169,7 +169,7 @@ def _seconds_between(first: Finding, second: Finding) -> float:
     return (second.time - first.time).total_seconds() if first.time and second.time else -inf
 
 
-def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
+def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each claim from its most confident cause.
 
     Causes come from the link table, or from a faulty path or address that the claim's messages mention.

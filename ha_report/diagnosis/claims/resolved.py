@@ -22,7 +22,7 @@ def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
     return finding
 
 
-def settled(incident: Incident, finding: Finding) -> Finding:
+def with_recovery_time(incident: Incident, finding: Finding) -> Finding:
     """Set a claim's end time if the lost quorum vote, ticket or remote connection has been restored."""
     if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
         return finding

@@ -1,4 +1,4 @@
-"""The needs of one service, on a node where it works (its home) and on a spare."""
+"""Compares a service's recorded requirements (needs) between the active node, where it works, and a spare."""
 
 from functools import cached_property
 
@@ -13,7 +13,7 @@ from ha_report.knowledge.confidence import POSSIBLE
 
 OBSERVED = "process"  # the origin of a need that a running process shows
 DECLARED = "-"  # the origin of one in the parameters or the unit
-SECRETS_CHECKSUM, NAMES_CHECKSUM, VALUES_CHECKSUM = 4, 5, 6  # their places in a digest
+SECRETS_CHECKSUM, NAMES_CHECKSUM, VALUES_CHECKSUM = 4, 5, 6  # field indexes in a digest
 
 
 class SpareComparison:
@@ -25,25 +25,25 @@ class SpareComparison:
         self.nodes = {"node": inquiry.node, "peer": inquiry.peers[0]}
 
     def at_home(self, *kinds: str) -> list[Need]:
-        """Return what the home has recorded."""
+        """Return the needs recorded on the active node."""
         return needs_of(self.incident, self.inquiry.peers[0], self.inquiry.resource, *kinds)
 
     def on_spare(self, *kinds: str) -> list[Need]:
-        """Return what the spare has recorded."""
+        """Return the needs recorded on the spare."""
         return needs_of(self.incident, self.inquiry.node, self.inquiry.resource, *kinds)
 
     def measured(self, kind: str) -> int:
-        """Return a figure of the running service; 0 if it is not known."""
+        """Return a measurement of the running service; 0 if it is not known."""
         return next((need.number(0) for need in self.at_home(kind)), 0)
 
     @cached_property
     def accounts(self) -> tuple[str, str]:
-        """The account of the service at home, and on the spare."""
+        """The service's account on the active node, and on the spare."""
         if self.at_home("dynamic"):  # systemd makes one up at each start
             return "root", "root"
         names = (need.thing for need in self.at_home("user", "account"))
-        at_home = next((name for name in names if name != "root"), "root")
-        return at_home, next((need.thing for need in self.on_spare("user")), at_home)
+        active_account = next((name for name in names if name != "root"), "root")
+        return active_account, next((need.thing for need in self.on_spare("user")), active_account)
 
     @cached_property
     def starts_as_root(self) -> bool:
@@ -52,42 +52,42 @@ class SpareComparison:
 
     @cached_property
     def keeps_root(self) -> bool:
-        """Whether a process of root stays, which can open files for the others."""
+        """Whether a root process remains, which can open files for the others."""
         return self.starts_as_root and any(need.thing == "root" for need in self.at_home("account"))
 
     @cached_property
     def digests(self) -> dict[str, tuple[Need, Need]]:
-        """The checksums, at home and on the spare, of the files that both have read with the same key."""
-        own = {(need.word(0), need.word(1)): need for need in self.on_spare("digest")}
-        pairs = ((need, own.get((need.word(0), need.word(1)))) for need in self.at_home("digest"))
-        return {good.word(0): (good, other) for good, other in pairs if other}
+        """The (active, spare) checksums of the files that both nodes hashed with the same key."""
+        on_spare = {(need.word(0), need.word(1)): need for need in self.on_spare("digest")}
+        pairs = ((need, on_spare.get((need.word(0), need.word(1)))) for need in self.at_home("digest"))
+        return {on_active.word(0): (on_active, other) for on_active, other in pairs if other}
 
     def has_other_settings(self, path: str) -> bool:
         """Say whether a file differs in more than comments, blanks, secrets and each node's own name, address and ID."""
         pair = self.digests.get(path)
-        return pair is not None and all(pair[0].word(place) != pair[1].word(place) for place in (2, 3))
+        return pair is not None and all(pair[0].word(index) != pair[1].word(index) for index in (2, 3))
 
-    def has_own_version(self, origin: str) -> bool:
-        """Say whether the spare does not go by the home's text of a file: it has another text, or none."""
+    def differs_on_spare(self, origin: str) -> bool:
+        """Say whether the spare has a different version of a file than the active node, or none."""
         if origin in self.digests:
-            good, own = self.digests[origin]
-            return good.thing != own.thing
+            on_active, on_spare = self.digests[origin]
+            return on_active.thing != on_spare.thing
         return origin == DECLARED or (self.spare.access(origin) == "-" and not self.spare.is_provided(origin))
 
     @cached_property
     def named_at_home(self) -> set[str]:
-        """The paths that the home has recorded."""
+        """The paths recorded on the active node."""
         return {need.word(0) for need in self.at_home(*PATH_KINDS)}
 
     @cached_property
     def paths(self) -> list[Need]:
         """The strongest need for each path that the service would use on the spare."""
         replaced = (*self._configured_otherwise(), *self._other_releases())
-        found_there = {need.word(2) for need in self.on_spare("module", "command")}
+        found_on_spare = {need.word(2) for need in self.on_spare("module", "command")}
         inherited = [
             need
             for need in self.at_home(*PATH_KINDS)
-            if need.word(2) not in found_there and not is_below(need.word(0), *replaced)
+            if need.word(2) not in found_on_spare and not is_below(need.word(0), *replaced)
         ]
         strongest: dict[str, Need] = {}
         for need in sorted((*inherited, *self.on_spare(*PATH_KINDS)), key=lambda need: PATH_KINDS.index(need.kind)):
@@ -95,33 +95,38 @@ class SpareComparison:
         return list(strongest.values())
 
     def _configured_otherwise(self) -> list[str]:
-        """Return the paths that only the home's version of a file names."""
-        own = {need.word(0) for need in self.on_spare(*PATH_KINDS)}
+        """Return the paths that only the active node's version of a file names."""
+        on_spare = {need.word(0) for need in self.on_spare(*PATH_KINDS)}
         named = self.at_home("names", "mentions", "program", "required")
-        paths = (need.word(0) for need in named if self.has_own_version(need.word(1)) and need.word(1) != DECLARED)
+        paths = (need.word(0) for need in named if self.differs_on_spare(need.word(1)) and need.word(1) != DECLARED)
         declared = (need.word(0) for need in named if need.word(1) == DECLARED and self._has_other_unit)
-        return [path for path in (*paths, *declared) if path not in own]
+        return [path for path in (*paths, *declared) if path not in on_spare]
 
     @cached_property
     def _has_other_unit(self) -> bool:
-        good, own = (
+        on_active, on_spare = (
             {need.thing for need in rows if "/systemd/" in need.word(0)}
             for rows in (self.at_home("digest"), self.on_spare("digest"))
         )
-        return good != own
+        return on_active != on_spare
 
     def _other_releases(self) -> list[str]:
-        """Return the home's directories for which the same link leads to another one on the spare."""
+        """Return the active node's directories for which the same symbolic link has a different target on the spare."""
         found = []
         for path in (need.word(0) for need in self.on_spare(*PATH_KINDS)):
-            ways = (with_parents(tests.real_path(path)) for tests in (self.home, self.spare))
-            forks = [good for good, own in zip(*ways, strict=False) if good != own]
-            found += [fork for fork in forks[:1] if fork.count("/") > 1 and not is_below(path, fork)]
+            ancestors = (with_parents(tests.real_path(path)) for tests in (self.home, self.spare))
+            diverging = [on_active for on_active, on_spare in zip(*ancestors, strict=False) if on_active != on_spare]
+            found += [
+                directory for directory in diverging[:1] if directory.count("/") > 1 and not is_below(path, directory)
+            ]
         return found
 
     def fault(
         self, kind: str, thing: str, sentence: str, sources: list[Source | None], *fix: str, is_certain: bool = True
     ) -> Fault:
-        """Return an unmet need.  Its sentence does not name the service, so that all services that it hits share it."""
+        """Return the fault for an unmet need.
+
+        Its sentence omits the service, so that all affected services can share it.
+        """
         part, rc = self.inquiry.difference(sentence, *sources), OcfRc.UNKNOWN_ERROR if is_certain else None
         return Fault(POSSIBLE, thing, "", (part,), self.inquiry.here(*fix), kind=kind, rc=rc)

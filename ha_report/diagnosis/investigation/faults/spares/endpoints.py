@@ -24,7 +24,7 @@ _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
 
 
 def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
-    """Yield what keeps the service from listening where it does at home, or from finding its servers."""
+    """Yield what would keep the service from listening as it does on the active node, or from reaching its servers."""
     ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
     bound = {port.address for port in ports}
     for need in _hosts_for_spare(service):
@@ -60,7 +60,7 @@ def _hosts_for_spare(service: SpareComparison) -> list[Need]:
     inherited = [
         need
         for need in service.at_home("host", "binds")
-        if not service.has_own_version(need.word(1)) or (need.word(1) in with_unknown_names and not ip_of(_host(need)))
+        if not service.differs_on_spare(need.word(1)) or (need.word(1) in with_unknown_names and not ip_of(_host(need)))
     ]
     return [*service.on_spare("host", "binds"), *inherited]
 
@@ -70,50 +70,66 @@ def _resolved(service: SpareComparison, need: Need) -> list[str]:
     return [word for word in (row.thing.split() if row else [_host(need)]) if ip_of(word)]
 
 
-def _holds(service: SpareComparison, node: str, address: str) -> bool:
-    """Say whether an address is a node's own, and stays there."""
+def _has_static_address(service: SpareComparison, node: str, address: str) -> bool:
+    """Say whether an address is a static address of a node."""
     network = network_at(service.incident, node, None)
-    is_moving = any(address == other for _, other in addresses(service.incident))
-    return address.startswith("127.") or bool(network and ip_of(address) and network.holds(address) and not is_moving)
+    is_floating = any(address == other for _, other in addresses(service.incident))
+    return address.startswith("127.") or bool(network and ip_of(address) and network.holds(address) and not is_floating)
 
 
 def _is_node(service: SpareComparison, host: str) -> bool:
     nodes = known_nodes(service.incident)
-    return any(host.partition(".")[0] == node.partition(".")[0] or _holds(service, node, host) for node in nodes)
+    return any(
+        host.partition(".")[0] == node.partition(".")[0] or _has_static_address(service, node, host) for node in nodes
+    )
 
 
 def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
     name = _host(need)
-    own, good = service.spare.row("address", name), service.home.row("address", name)
-    if own is None or good is None or not ip_of(good.word(1)) or name == "localhost" or _is_node(service, name):
+    on_spare, on_active = service.spare.row("address", name), service.home.row("address", name)
+    if (
+        on_spare is None
+        or on_active is None
+        or not ip_of(on_active.word(1))
+        or name == "localhost"
+        or _is_node(service, name)
+    ):
         return None
-    is_each_own = _holds(service, service.nodes["node"], own.word(1)) and _holds(
-        service, service.nodes["peer"], good.word(1)
+    is_local_on_both = _has_static_address(service, service.nodes["node"], on_spare.word(1)) and _has_static_address(
+        service, service.nodes["peer"], on_active.word(1)
     )
-    if is_each_own or not set(own.thing.split()[1:]).isdisjoint(good.thing.split()[1:]):
+    if is_local_on_both or not set(on_spare.thing.split()[1:]).isdisjoint(on_active.thing.split()[1:]):
         return None
-    words = {"name": name, "own": own.word(1), "good": good.word(1), **service.nodes}
+    words = {"name": name, "own": on_spare.word(1), "good": on_active.word(1), **service.nodes}
     sentence = Phrase("{name} resolves to {good} on {peer}, but does not resolve on {node}.", **words)
-    is_certain = own.word(1) == "none"
-    if ip_of(own.word(1)):
+    is_certain = on_spare.word(1) == "none"
+    if ip_of(on_spare.word(1)):
         sentence = Phrase("{name} resolves to {own} on {node}, and to {good} on {peer}.", **words)
         # A name server may rotate its answers.
-        is_certain = any(row.address == own.word(1) for row in system_of(service.incident, service.inquiry.node).hosts)
+        is_certain = any(
+            row.address == on_spare.word(1) for row in system_of(service.incident, service.inquiry.node).hosts
+        )
     step = Phrase("Correct /etc/hosts or the name servers of {node}.", **words)
-    return service.fault("no-name", name, sentence, [own.source, good.source], step, is_certain=is_certain)
+    return service.fault("no-name", name, sentence, [on_spare.source, on_active.source], step, is_certain=is_certain)
 
 
 def _foreign_address(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
     """Return an address to listen on that the spare will not have."""
     ip, node = ip_of(address), service.inquiry.node
-    if ip is None or ip.is_unspecified or ip.is_loopback or ip.is_multicast or _holds(service, node, address):
+    if (
+        ip is None
+        or ip.is_unspecified
+        or ip.is_loopback
+        or ip.is_multicast
+        or _has_static_address(service, node, address)
+    ):
         return None
     providers = [resource.id for resource, other in addresses(service.incident) if other == address]
     is_ordered = any(is_tied(service.incident, "order", service.inquiry.resource, name) for name in providers)
     if is_ordered or network_at(service.incident, node, None) is None:
         return None
     words = {"file": _file(need), "address": address, **service.nodes}
-    if _holds(service, service.nodes["peer"], address):
+    if _has_static_address(service, service.nodes["peer"], address):
         sentence = Phrase("On {node}, {file} makes the service listen on {address}, which only {peer} has.", **words)
     elif providers or address in bound:
         return (
@@ -130,16 +146,16 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
 
 
 def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
-    """Return a kernel setting on the spare and at home; -1 where it is not known."""
+    """Return a kernel setting on the spare and on the active node; -1 where it is not known."""
     rows = (sysctl_of(service.incident, node, name) for node in service.nodes.values())
     return tuple(int(row.value[:20]) if row and row.value.isdecimal() else -1 for row in rows)
 
 
 def _forbidden_by_kernel(service: SpareComparison, port: ListeningPort) -> Fault | None:
-    own, good = _sysctls(service, _FIRST_OPEN_PORT)
+    on_spare, on_active = _sysctls(service, _FIRST_OPEN_PORT)
     unit = unit_on(service.incident, service.inquiry.node, unit_name(service.inquiry.trouble.agent) or "")
     is_privileged = service.starts_as_root or "cap_net_bind_service" in unit.words("AmbientCapabilities")
-    if 0 <= good <= port.port < own and not is_privileged:
+    if 0 <= on_active <= port.port < on_spare and not is_privileged:
         return _kernel_setting(service, _FIRST_OPEN_PORT, f"{port.address}:{port.port}")
     if port.address == "[::1]" and _sysctls(service, _NO_IPV6) == (1, 0):  # many servers go on with IPv4 alone
         return _kernel_setting(service, _NO_IPV6, port.address)._replace(rc=None)
@@ -147,13 +163,13 @@ def _forbidden_by_kernel(service: SpareComparison, port: ListeningPort) -> Fault
 
 
 def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault:
-    own, good = _sysctls(service, name)
-    words = {"name": name, "own": str(own), "good": str(good), "endpoint": endpoint, **service.nodes}
+    on_spare, on_active = _sysctls(service, name)
+    words = {"name": name, "own": str(on_spare), "good": str(on_active), "endpoint": endpoint, **service.nodes}
     sentence = Phrase(
         "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
     )
     row = sysctl_of(service.incident, service.inquiry.node, name)
-    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={good}")
+    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={on_active}")
     return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
 
 
@@ -161,7 +177,7 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
     need = next((need for need in service.at_home("port") if need.number(0) == port.port), None)
     if (
         need is None
-        or not service.has_own_version(need.word(1))
+        or not service.differs_on_spare(need.word(1))
         or any(row.number(0) == port.port for row in service.on_spare("port"))
     ):
         return None
@@ -175,7 +191,7 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
 
 def _other_servers(service: SpareComparison) -> Iterator[Fault]:
     """Yield the files that name other servers on the spare.  Nodes may name themselves, or each other."""
-    good, own = (
+    on_active, on_spare = (
         {
             need.thing: need
             for need in rows
@@ -183,8 +199,12 @@ def _other_servers(service: SpareComparison) -> Iterator[Fault]:
         }
         for rows in (service.at_home("host"), service.on_spare("host"))
     )
-    for need in (need for text, need in good.items() if text not in own and service.has_other_settings(need.word(1))):
-        others = [row.word(0) for text, row in own.items() if text not in good and row.word(1) == need.word(1)]
+    for need in (
+        need for text, need in on_active.items() if text not in on_spare and service.has_other_settings(need.word(1))
+    ):
+        others = [
+            row.word(0) for text, row in on_spare.items() if text not in on_active and row.word(1) == need.word(1)
+        ]
         if _resolved(service, need) and any(row.thing == need.word(1) for row in service.on_spare("unresolved")):
             others = others or [Phrase("a host that does not resolve")]
         if others:
@@ -195,12 +215,12 @@ def _other_servers(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _local_servers(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the servers on the home itself that the service uses, and that neither the cluster nor the spare runs."""
-    incident, home, node = service.incident, service.inquiry.peers[0], service.inquiry.node
-    managed = {need.number(0) for need in system_of(incident, home).needs if need.kind == "process"}
+    """Yield the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
+    incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
+    managed = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
     for need in service.at_home("peer", "host"):
         port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
-        server = next(iter(listeners_on(incident, home, port)), None) if port else None
+        server = next(iter(listeners_on(incident, active_node, port)), None) if port else None
         if (
             server
             and server.pid not in managed

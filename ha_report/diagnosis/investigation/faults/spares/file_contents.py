@@ -1,4 +1,4 @@
-"""Differences in the content of a spare's files that touch a need: secrets, certificates, scripts and releases."""
+"""Finds relevant differences in the content of a spare's files: secrets, certificates, scripts and releases."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -33,7 +33,7 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
         _missing_settings,
         _other_spellings,
         _other_secrets,
-        _odd_pairs,
+        _mismatched_keys,
         _expired,
         _carriage_returns,
         _modules_not_loaded,
@@ -43,24 +43,26 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the differing files that the service's own test accepts only at home."""
+    """Yield the differing files that pass the service's configuration test only on the active node."""
     for path in filter(service.has_other_settings, service.digests):
-        own, good = service.spare.row("config-test", path), service.home.row("config-test", path)
-        if own and good and (own.word(1), good.word(1)) == ("1", "0"):
-            words = {"path": path, "program": own.word(2), **service.nodes}
+        on_spare, on_active = service.spare.row("config-test", path), service.home.row("config-test", path)
+        if on_spare and on_active and (on_spare.word(1), on_active.word(1)) == ("1", "0"):
+            words = {"path": path, "program": on_spare.word(2), **service.nodes}
             sentence = Phrase("{path} differs on {node}, and the configuration test of {program} rejects it.", **words)
             step = Phrase("Run that test on {node}, and correct what it reports.", **words)
             needs_storage = any(service.spare.is_provided(need.word(0)) for need in service.paths)
-            yield service.fault("other-content", path, sentence, [own.source], step, is_certain=not needs_storage)
+            yield service.fault("other-content", path, sentence, [on_spare.source], step, is_certain=not needs_storage)
 
 
 def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the files that break a rule of syntax which they keep at home."""
-    at_home = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
+    """Yield the files that have a syntax error on the spare, but not on the active node."""
+    active_flaws = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
     for need in service.on_spare("syntax"):
         path, *broken = need.thing.split()
         flaws = [
-            flaw for rule, flaw in _SYNTAX_RULES.items() if rule in broken and rule not in at_home.get(path, broken)
+            flaw
+            for rule, flaw in _SYNTAX_RULES.items()
+            if rule in broken and rule not in active_flaws.get(path, broken)
         ]
         if flaws:
             words = {"path": path, "flaw": flaws[0], **service.nodes}
@@ -73,14 +75,14 @@ def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
     """Yield the settings that the service's script looks up, if the spare has the same script and does not set them."""
     settings = {need.word(0) for need in service.at_home("syntax")}
     scripts = [need.word(0) for need in service.at_home("program", "module", "names") if need.word(0) not in settings]
-    own = {need.word(0) for need in service.on_spare("setting")}
-    read_at_home = {need.word(0) for need in service.at_home("digest")}
+    on_spare = {need.word(0) for need in service.on_spare("setting")}
+    read_on_active = {need.word(0) for need in service.at_home("digest")}
     if any(
-        path in read_at_home and (path not in service.digests or service.has_other_settings(path)) for path in scripts
+        path in read_on_active and (path not in service.digests or service.has_other_settings(path)) for path in scripts
     ):
         return
     for need in service.at_home("setting"):
-        if need.word(0) not in own and service.has_own_version(need.word(1)):
+        if need.word(0) not in on_spare and service.differs_on_spare(need.word(1)):
             file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
             words = {"name": need.word(0), "file": file, **service.nodes}
             sentence = Phrase("The service looks up {name}, which {file} sets on {peer}, but not on {node}.", **words)
@@ -91,34 +93,38 @@ def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
 
 def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
     """Yield the files that have the same values under other names, as after an edit that was mistyped on one node."""
-    for path, (good, own) in service.digests.items():
-        has_same_values = good.word(VALUES_CHECKSUM) == own.word(VALUES_CHECKSUM)
-        if has_same_values and good.word(NAMES_CHECKSUM) != own.word(NAMES_CHECKSUM):
+    for path, (on_active, on_spare) in service.digests.items():
+        has_same_values = on_active.word(VALUES_CHECKSUM) == on_spare.word(VALUES_CHECKSUM)
+        if has_same_values and on_active.word(NAMES_CHECKSUM) != on_spare.word(NAMES_CHECKSUM):
             words = {"path": path, **service.nodes}
             sentence = Phrase(
                 "{path} has the same values on {node} and {peer}, but a setting's name differs. It may be misspelt.",
                 **words,
             )
             step = Phrase("Compare the two files.")
-            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+            yield service.fault(
+                "other-content", path, sentence, [on_spare.source, on_active.source], step, is_certain=False
+            )
 
 
 def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
-    for path, (good, own) in service.digests.items():
-        if good.word(SECRETS_CHECKSUM) != own.word(SECRETS_CHECKSUM):
+    for path, (on_active, on_spare) in service.digests.items():
+        if on_active.word(SECRETS_CHECKSUM) != on_spare.word(SECRETS_CHECKSUM):
             words = {"path": path, **service.nodes}
             sentence = Phrase(
                 "A secret in {path} differs between {node} and {peer}. That matters unless both are valid.", **words
             )
             step = Phrase("Give {node} the one that {peer} uses.", **words)
-            yield service.fault("other-content", path, sentence, [own.source, good.source], step, is_certain=False)
+            yield service.fault(
+                "other-content", path, sentence, [on_spare.source, on_active.source], step, is_certain=False
+            )
 
 
-def _odd_pairs(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the certificates that belong to a key file at home, but not on the spare."""
-    own = {need.word(1): need for need in service.on_spare("key", "certified")}
+def _mismatched_keys(service: SpareComparison) -> Iterator[Fault]:
+    """Yield the certificates that match their key on the active node, but not on the spare."""
+    on_spare = {need.word(1): need for need in service.on_spare("key", "certified")}
     for pair in product(service.at_home("certified"), service.at_home("key")):
-        certificate, key = (own.get(need.word(1)) for need in pair)
+        certificate, key = (on_spare.get(need.word(1)) for need in pair)
         if certificate and key and pair[0].word(0) == pair[1].word(0) and certificate.word(0) != key.word(0):
             words = {"path": certificate.word(1), "key": key.word(1), **service.nodes}
             sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
@@ -152,7 +158,7 @@ def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
 def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
     loaded = {need.word(0) for need in service.at_home("code")} - {need.word(0) for need in service.on_spare("names")}
     for need in service.at_home("names"):
-        if need.word(0) in loaded and need.word(0).endswith(".so") and service.has_own_version(need.word(1)):
+        if need.word(0) in loaded and need.word(0).endswith(".so") and service.differs_on_spare(need.word(1)):
             words = {"module": need.word(0).rpartition("/")[2], "path": need.word(1), **service.nodes}
             sentence = Phrase(
                 "Only {peer} loads {module}, by {path}. That matters if a setting on {node} uses it.", **words
@@ -162,12 +168,12 @@ def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
 
 
 def other_releases(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
-    """Yield the packages of the service's code whose versions differ: name, the spare's version, the home's, and its line."""
-    own, good = (packages_of(service.incident, node) for node in service.nodes.values())
+    """Yield (name, spare's version, active node's version, source) for the service's packages whose versions differ."""
+    on_spare, on_active = (packages_of(service.incident, node) for node in service.nodes.values())
     paths = (need.word(0) for need in service.at_home("program", "module", "code"))
     for name in dict.fromkeys(row.word(1) for path in paths if (row := service.home.row("package", path))):
-        if name in own and name in good and own[name].value != good[name].value:
-            yield name, own[name].value, good[name].value, own[name].source
+        if name in on_spare and name in on_active and on_spare[name].value != on_active[name].value:
+            yield name, on_spare[name].value, on_active[name].value, on_spare[name].source
     versions = dict(_distribution(need.word(0)) for need in service.at_home("distribution"))
     for need in service.on_spare("distribution"):
         name, version = _distribution(need.word(0))
@@ -181,10 +187,10 @@ def _distribution(directory: str) -> tuple[str, str]:
 
 
 def _older_releases(service: SpareComparison) -> Iterator[Fault]:
-    by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one of the packages of a source
-    for name, own, good, source in by_versions.values():
-        if feature_release(own) < feature_release(good):
-            words = {"package": name, "own": own, "good": good, **service.nodes}
+    by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one package per source package
+    for name, on_spare, on_active, source in by_versions.values():
+        if feature_release(on_spare) < feature_release(on_active):
+            words = {"package": name, "own": on_spare, "good": on_active, **service.nodes}
             sentence = Phrase(
                 "{node} has {package} {own}, and {peer} has {good}. That matters if the service relies on the newer one.",
                 **words,

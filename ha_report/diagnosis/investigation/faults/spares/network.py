@@ -1,4 +1,4 @@
-"""What is in the way in the network of a spare node: links, ports in use, the firewall and routes."""
+"""Finds network faults on a spare node: links, ports in use, the firewall and routes."""
 
 import re
 from collections.abc import Iterator
@@ -25,13 +25,13 @@ from ha_report.translation import Phrase
 
 
 def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what keeps the service from listening on the node, its clients from reaching it, or it from its servers."""
+    """Yield what would keep the service from listening, from being reached by clients, or from reaching its servers."""
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield _link(inquiry)
         yield _firewall(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
         return
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
-        yield _taken(inquiry, port)
+        yield _port_taken(inquiry, port)
         yield _firewall(inquiry, str(port.port))
     hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
@@ -68,29 +68,32 @@ def _interface(inquiry: Inquiry, node: str) -> Interface | None:
 
 
 def _link(inquiry: Inquiry) -> Fault | None:
-    own, good = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
-    if own is None:
+    on_spare, on_active = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
+    if on_spare is None:
         return None
-    nic = bare_name(own.name)
+    nic = bare_name(on_spare.name)
     words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
-    if own.up and own.carrier is False:
+    if on_spare.up and on_spare.carrier is False:
         fact = Phrase(
             "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
         )
         step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
         fix = step, networking.INTERFACE.given(nic=nic)
-        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, own.source), *fix)
-    if good and own.mtu and good.mtu and own.mtu != good.mtu:
+        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, on_spare.source), *fix)
+    if on_active and on_spare.mtu and on_active.mtu and on_spare.mtu != on_active.mtu:
         differs = Phrase(
-            "The MTU of {nic} is {own} on {node}, and {good} on {peer}.", own=str(own.mtu), good=str(good.mtu), **words
+            "The MTU of {nic} is {own} on {node}, and {good} on {peer}.",
+            own=str(on_spare.mtu),
+            good=str(on_active.mtu),
+            **words,
         )
         fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
-        return inquiry.risk("other-mtu", nic, inquiry.difference(differs, own.source, good.source), *fix)
+        return inquiry.risk("other-mtu", nic, inquiry.difference(differs, on_spare.source, on_active.source), *fix)
     return None
 
 
-def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
-    """Return the process that has a port on the node on which the service listens elsewhere."""
+def _port_taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
+    """Return a fault if another process on the spare holds a port that the service listens on."""
     configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
     usable = {wanted.address, *(need.word(0).partition(":")[0] for need in configured)}
     holders = (
@@ -113,7 +116,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     is_foreign = (
         is_known
         and holder.process is not None
-        and not _is_own_socket(inquiry, holder)
+        and not _is_activation_socket(inquiry, holder)
         and str(holder.pid) not in processes
     )
     rc = (
@@ -123,7 +126,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     return Fault(POSSIBLE, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
 
 
-def _is_own_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
+def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
     """Say whether systemd may hold a port for the service itself."""
     unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
     return holder.pid == 1 and bool(unit.words("TriggeredBy"))
@@ -134,24 +137,28 @@ def _rules(inquiry: Inquiry, node: str) -> dict[str, SystemSetting]:
     return {rule.name: rule for facts in files for rule in facts.firewall_rules}
 
 
-def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
-    """Return a rule that only this node has against a port or an address, or that it lacks in favour of one."""
-    own, good = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
-    names = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])").search if word else lambda _: None
+def _firewall(inquiry: Inquiry, target: str) -> Fault | None:
+    """Return a fault if only this node's firewall blocks a port or address, by a rule or by its policy."""
+    on_spare, on_active = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
+    mentions = re.compile(rf"(?<![\w.]){re.escape(target)}(?![\w.])").search if target else lambda _: None
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
-    blocks = [rule for rule in own.values() if rule.value != "accept"]
-    accepts = [rule for text, rule in good.items() if rule.value == "accept" and names(text)]
-    is_accepted = any(rule.value == "accept" and names(text) for text, rule in own.items())
-    closes = [rule for rule in blocks if rule.value == "policy"]
-    if rule := next((rule for rule in blocks if names(rule.name) and rule.name not in good), None):
+    blocks = [rule for rule in on_spare.values() if rule.value != "accept"]
+    accepts = [rule for text, rule in on_active.items() if rule.value == "accept" and mentions(text)]
+    is_accepted = any(rule.value == "accept" and mentions(text) for text, rule in on_spare.items())
+    drop_policies = [rule for rule in blocks if rule.value == "policy"]
+    if rule := next((rule for rule in blocks if mentions(rule.name) and rule.name not in on_active), None):
         sentence = Phrase(
             'The firewall of {node} has the rule "{rule}"; that of {peer} does not.', rule=rule.name, **words
         )
-    elif closes and not is_accepted and (accepts or (word.isdecimal() and closes[0].name not in good)):
-        rule = closes[0]
+    elif (
+        drop_policies
+        and not is_accepted
+        and (accepts or (target.isdecimal() and drop_policies[0].name not in on_active))
+    ):
+        rule = drop_policies[0]
         sentence = Phrase(
             "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
-            port=word,
+            port=target,
             **words,
         )
     else:

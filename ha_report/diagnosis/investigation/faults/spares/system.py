@@ -1,4 +1,4 @@
-"""What is in the way in the system of a spare node: accounts, required units, limits, SELinux and AppArmor."""
+"""Finds system faults on a spare node: accounts, required units, limits, SELinux and AppArmor."""
 
 import math
 from collections.abc import Iterator
@@ -50,13 +50,13 @@ def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
 
 def _lower_limit(service: SpareComparison, name: str, needed: int) -> Fault | None:
     unit = unit_name(service.inquiry.trouble.agent) or ""
-    own, good = (unit_on(service.incident, node, unit).shown(name) for node in service.nodes.values())
-    if own is None or good is None or not _limit(own) < needed <= _limit(good):
+    on_spare, on_active = (unit_on(service.incident, node, unit).shown(name) for node in service.nodes.values())
+    if on_spare is None or on_active is None or not _limit(on_spare) < needed <= _limit(on_active):
         return None
-    words = {"name": name, "unit": unit, "own": own.value, "needed": str(needed), **service.nodes}
+    words = {"name": name, "unit": unit, "own": on_spare.value, "needed": str(needed), **service.nodes}
     sentence = Phrase("{name} of {unit} is {own} on {node}, but the service needs {needed}.", **words)
-    step = Phrase("Raise it in the unit; {peer} has {good}.", good=good.value, **words)
-    return service.fault("other-setting", name, sentence, [own.source, good.source], step)
+    step = Phrase("Raise it in the unit; {peer} has {good}.", good=on_active.value, **words)
+    return service.fault("other-setting", name, sentence, [on_spare.source, on_active.source], step)
 
 
 def _limit(setting: SystemSetting) -> float:
@@ -64,51 +64,54 @@ def _limit(setting: SystemSetting) -> float:
 
 
 def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
-    incident, home = inquiry.incident, inquiry.peers[0]
-    if needs_of(incident, home, inquiry.resource, "dynamic"):
+    incident, active_node = inquiry.incident, inquiry.peers[0]
+    if needs_of(incident, active_node, inquiry.resource, "dynamic"):
         return
     in_use = {
         need.thing
         for need in needs_of(incident, inquiry.node, inquiry.resource, "user")
-        or needs_of(incident, home, inquiry.resource, "account")
+        or needs_of(incident, active_node, inquiry.resource, "account")
     }
-    for name in account_names(incident, inquiry.trouble, home, defaults_of(incident, inquiry.trouble)):
-        own, good = account_of(incident, inquiry.node, name), account_of(incident, home, name)
+    for name in account_names(incident, inquiry.trouble, active_node, defaults_of(incident, inquiry.trouble)):
+        on_spare, on_active = account_of(incident, inquiry.node, name), account_of(incident, active_node, name)
         if fault := missing_account(inquiry, name, POSSIBLE, needs_peer=True):
             yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in in_use else fault
-        elif own and good and own.exists and good.exists:
-            yield _other_ids(inquiry, own, good) or _lacks_shared_group(inquiry, own, good)
+        elif on_spare and on_active and on_spare.exists and on_active.exists:
+            yield _other_ids(inquiry, on_spare, on_active) or _lacks_shared_group(inquiry, on_spare, on_active)
 
 
 def _shared_data(inquiry: Inquiry) -> list[Ownership]:
     """Return who owns the paths that the service uses on storage that moves with it."""
-    home = need_tests_on(inquiry.incident, inquiry.peers[0])
+    active_tests = need_tests_on(inquiry.incident, inquiry.peers[0])
     paths = (need.word(0) for need in needs_of(inquiry.incident, inquiry.peers[0], inquiry.resource, *PATH_KINDS))
-    return [row for path in paths if home.is_provided(path) and (row := home.ownership(path))]
+    return [row for path in paths if active_tests.is_provided(path) and (row := active_tests.ownership(path))]
 
 
 def _shares_files(inquiry: Inquiry, account: Account) -> bool:
-    """Say whether files of an account move with the service, or lie on a server; without its needs, whether they may."""
-    incident, resource, home = inquiry.incident, inquiry.resource, inquiry.peers[0]
-    if are_needs_tested(incident, resource, home, inquiry.node):
+    """Say whether an account has files on shared or remote storage.
+
+    If no needs were recorded, say whether it may have.
+    """
+    incident, resource, active_node = inquiry.incident, inquiry.resource, inquiry.peers[0]
+    if are_needs_tested(incident, resource, active_node, inquiry.node):
         is_owner = any(row.owner == account.name or row.group in account.groups[:1] for row in _shared_data(inquiry))
-        return is_owner or bool(needs_of(incident, home, resource, "remote"))
+        return is_owner or bool(needs_of(incident, active_node, resource, "remote"))
     tied = (name for kind in ("order", "colocation") for name in linked_resources(incident, kind, resource))
     has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(incident, inquiry.node).mounts)
     return has_nfs or not _SHARED_DATA.isdisjoint(agent_type(agent_of(incident, name)) for name in tied)
 
 
-def _other_ids(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
-    """Return an account with other numbers, if it has shared files."""
-    if not _shares_files(inquiry, good):
+def _other_ids(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
+    """Return a fault if an account with shared files has a different UID or GID."""
+    if not _shares_files(inquiry, on_active):
         return None
-    owned = [row.owner == good.name for row in _shared_data(inquiry) if good.name in (row.owner, row.group)]
-    words = {"account": own.name, "node": inquiry.node, "peer": inquiry.peers[0]}
-    if None not in (own.uid, good.uid) and own.uid != good.uid:
-        numbers = {"own": str(own.uid), "other": str(good.uid)}
+    owned = [row.owner == on_active.name for row in _shared_data(inquiry) if on_active.name in (row.owner, row.group)]
+    words = {"account": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0]}
+    if None not in (on_spare.uid, on_active.uid) and on_spare.uid != on_active.uid:
+        numbers = {"own": str(on_spare.uid), "other": str(on_active.uid)}
         sentence = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
-    elif None not in (own.gid, good.gid) and own.gid != good.gid and not (owned and all(owned)):
-        numbers = {"own": str(own.gid), "other": str(good.gid)}
+    elif None not in (on_spare.gid, on_active.gid) and on_spare.gid != on_active.gid and not (owned and all(owned)):
+        numbers = {"own": str(on_spare.gid), "other": str(on_active.gid)}
         sentence = Phrase("{account} has the group ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
     else:
         return None
@@ -116,19 +119,23 @@ def _other_ids(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
     step = Phrase(
         "Give {account} on {node} the IDs that it has on {peer}. Do not change the owner of the shared files.", **words
     )
-    fault = inquiry.risk("other-ids", own.name, inquiry.difference(differs, own.source, good.source), step)
-    return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if any(owned) and own.uid != good.uid else fault
+    fault = inquiry.risk(
+        "other-ids", on_spare.name, inquiry.difference(differs, on_spare.source, on_active.source), step
+    )
+    return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if any(owned) and on_spare.uid != on_active.uid else fault
 
 
-def _lacks_shared_group(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
+def _lacks_shared_group(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
     """Return a group through which the account uses shared data, which cannot be tested on the spare."""
-    groups = {row.group for row in _shared_data(inquiry) if row.owner != good.name} & {*good.groups} - {*own.groups}
+    groups = {row.group for row in _shared_data(inquiry) if row.owner != on_active.name} & {*on_active.groups} - {
+        *on_spare.groups
+    }
     if not groups:
         return None
-    words = {"account": own.name, "node": inquiry.node, "peer": inquiry.peers[0], "group": min(groups)}
+    words = {"account": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0], "group": min(groups)}
     differs = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", **words)
     step = Phrase("Add {account} to the group {group}, as on {peer}.", **words)
-    return inquiry.risk("no-group", own.name, inquiry.difference(differs, own.source, good.source), step)
+    return inquiry.risk("no-group", on_spare.name, inquiry.difference(differs, on_spare.source, on_active.source), step)
 
 
 def _missing_groups(service: SpareComparison) -> Iterator[Fault]:
@@ -153,26 +160,26 @@ def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
             yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.given(unit=name))
 
 
-def _other_setting(inquiry: Inquiry, own: SystemSetting, good: SystemSetting) -> str:
-    values = {"own": own.value, "good": good.value}
-    words = {"path": own.name, "node": inquiry.node, "peer": inquiry.peers[0]}
+def _other_setting(inquiry: Inquiry, on_spare: SystemSetting, on_active: SystemSetting) -> str:
+    values = {"own": on_spare.value, "good": on_active.value}
+    words = {"path": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0]}
     return Phrase("{path} is {own} on {node}, and {good} on {peer}.", **words, **values)
 
 
 def _security(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
-    good = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
+    on_active = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
     names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
-    for own in system_of(inquiry.incident, inquiry.node).security_modes:
-        applies = own.name == "SELinux" or matches_program_name(
-            own.name.removeprefix("AppArmor ").rpartition("/")[2], names
+    for on_spare in system_of(inquiry.incident, inquiry.node).security_modes:
+        applies = on_spare.name == "SELinux" or matches_program_name(
+            on_spare.name.removeprefix("AppArmor ").rpartition("/")[2], names
         )
-        other = good.get(own.name)
-        if applies and other and own.value.startswith("enforc") and not other.value.startswith("enforc"):
-            differs = inquiry.difference(_other_setting(inquiry, own, other), own.source, other.source)
+        other = on_active.get(on_spare.name)
+        if applies and other and on_spare.value.startswith("enforc") and not other.value.startswith("enforc"):
+            differs = inquiry.difference(_other_setting(inquiry, on_spare, other), on_spare.source, other.source)
             words = {"resource": inquiry.resource, "node": inquiry.node, "peer": inquiry.peers[0]}
             fix: tuple[str, ...] = (Phrase("Test whether {resource} works on {node} with it enforced.", **words),)
             if other.value == "permissive":  # only this mode logs denials without enforcing them
                 step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", **words)
                 fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
-            yield inquiry.risk("other-setting", own.name, differs, *fix)
+            yield inquiry.risk("other-setting", on_spare.name, differs, *fix)

@@ -1,4 +1,7 @@
-"""The tests of needs for `why` and for findings.  Their modules are loaded only for files that have needs."""
+"""Entry points for testing a service's recorded requirements (needs).
+
+The tests are imported only if any were recorded.
+"""
 
 from collections.abc import Iterator
 
