@@ -1,4 +1,4 @@
-"""Tells the clusters in the same files apart, as in a central syslog: nodes of a cluster log the names of each other."""
+"""Separates several clusters in the same files, such as a central syslog, by which nodes mention each other."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -12,10 +12,10 @@ from ha_report.incident.model.core import InputFile
 
 OF_OTHER_CLUSTER = "of another cluster"
 # Lines that name a node as a member, whatever host writes them.
-_OF_MEMBERS = frozenset(
+_MEMBER_KINDS = frozenset(
     {"node-state", "dc-set", "action-requested", "action-failed", "attribute-changed", "online-status"}
 )
-_FEWEST = 2  # nodes of a cluster; one that names only itself may be cut off from any cluster
+_MIN_NODES = 2  # nodes of a cluster; one that names only itself may be cut off from any cluster
 
 
 class DetectedCluster(NamedTuple):
@@ -31,16 +31,18 @@ class DetectedCluster(NamedTuple):
 
 
 def clusters_in(readings: Readings) -> list[DetectedCluster]:
-    """Return the groups of hosts that write logs and name no node of each other, if there are several."""
+    """Return the groups of hosts that never mention each other; empty unless there are several."""
     pairs = {(event.writer, event.node) for event in readings.events}
     writers = {writer for writer, _ in pairs if writer}
-    if len(writers) < _FEWEST:
+    if len(writers) < _MIN_NODES:
         return []
     statuses = [[node.name for node in snapshot.nodes] for snapshot in readings.snapshots]
-    groups = [hosts for hosts in _joined([*pairs, *statuses]) if len(hosts) >= _FEWEST and hosts & writers]
-    if len(groups) < _FEWEST:
+    groups = [
+        hosts for hosts in _connected_components([*pairs, *statuses]) if len(hosts) >= _MIN_NODES and hosts & writers
+    ]
+    if len(groups) < _MIN_NODES:
         return []
-    members = {event.node for event in readings.events if event.kind in _OF_MEMBERS}.union(*statuses)
+    members = {event.node for event in readings.events if event.kind in _MEMBER_KINDS}.union(*statuses)
     names = {snapshot.nodes[0].name: snapshot.cluster.name for snapshot in readings.snapshots if snapshot.nodes}
     clusters = [
         DetectedCluster(
@@ -48,11 +50,11 @@ def clusters_in(readings: Readings) -> list[DetectedCluster]:
         )
         for hosts in groups
     ]
-    clusters = [cluster for cluster in clusters if len(set(map(short_host_name, cluster.nodes))) >= _FEWEST]
-    return sorted(clusters, key=lambda cluster: cluster.nodes) if len(clusters) >= _FEWEST else []
+    clusters = [cluster for cluster in clusters if len(set(map(short_host_name, cluster.nodes))) >= _MIN_NODES]
+    return sorted(clusters, key=lambda cluster: cluster.nodes) if len(clusters) >= _MIN_NODES else []
 
 
-def _joined(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
+def _connected_components(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
     """Yield the hosts of groups that are connected by common hosts."""
     neighbours: dict[str, set[str]] = defaultdict(set)
     for group in groups:
@@ -61,10 +63,10 @@ def _joined(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
             neighbours[host].add(hosts[0])
             neighbours[hosts[0]].add(host)
     while neighbours:
-        found, waiting = set(), [next(iter(neighbours))]
-        while waiting:
-            found.add(host := waiting.pop())
-            waiting += neighbours.pop(host, ())
+        found, pending = set(), [next(iter(neighbours))]
+        while pending:
+            found.add(host := pending.pop())
+            pending += neighbours.pop(host, ())
         yield found
 
 
@@ -83,19 +85,19 @@ def readings_by_cluster(readings: Readings, clusters: list[DetectedCluster]) -> 
 
 
 def without_others(readings: Readings, clusters: list[DetectedCluster], chosen: DetectedCluster) -> Readings:
-    """Return the rows that are of no other cluster than the chosen one: a storage server's lines stay, for example."""
+    """Remove the rows of all clusters but `chosen`.  Rows of no cluster, such as a storage server's, are kept."""
     owners, kept = _Owners(readings, clusters), (None, clusters.index(chosen))
     rows = owners.rows()
     inputs = [_as_listed(entry, owner in kept, owners.of_host(entry.node) in kept) for owner, entry in rows["inputs"]]
     others = {entry.path for entry in inputs if entry.skipped == OF_OTHER_CLUSTER}
-    own = {name: [row for owner, row in owned if owner in kept] for name, owned in rows.items()}
+    kept_rows = {name: [row for owner, row in owned if owner in kept] for name, owned in rows.items()}
     return replace(
         readings,
         inputs=inputs,
-        events=own["events"],
-        records=own["records"],
-        snapshots=own["snapshots"],
-        facts=own["facts"],
+        events=kept_rows["events"],
+        records=kept_rows["records"],
+        snapshots=kept_rows["snapshots"],
+        facts=kept_rows["facts"],
         cibs={path: cib for path, cib in readings.cibs.items() if path not in others},
         counters={path: counter for path, counter in readings.counters.items() if path not in others},
         other_hosts=sorted(host for cluster in clusters if cluster is not chosen for host in cluster.hosts),
@@ -109,7 +111,7 @@ def _as_listed(entry: InputFile, is_used: bool, has_own_node: bool) -> InputFile
 
 
 class _Owners:
-    """Knows the number of the cluster that a row is of; None for one of no known cluster, or of several."""
+    """Assigns each row the index of its cluster; None if it belongs to no known cluster, or to several."""
 
     def __init__(self, readings: Readings, clusters: list[DetectedCluster]) -> None:
         self._readings = readings

@@ -1,1 +1,1 @@
-"""The facts of an incident: each one thing that happened or holds, with bounds on its times and the lines that show it."""
+"""The facts of an incident: typed events and states, each with bounds on its times and the lines that prove it."""

@@ -1,4 +1,4 @@
-"""The one list of facts, and its look-ups.  Each kind is worked out when it is first asked for."""
+"""Looks up facts by kind, id, resource, node or time.  Each kind is computed on first use."""
 
 from collections.abc import Callable
 from functools import partial
@@ -54,7 +54,7 @@ _MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
 
 @per_incident
 def facts_of(incident: Incident, *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds, or of all, in order of time; those without a time come last."""
+    """Return the facts of `kinds` (default: all) in order of time; those without a time come last."""
     if len(kinds) == 1:
         return up_to_horizon(incident, kinds[0], _MAKERS[kinds[0]](incident))
     return sorted((fact for kind in kinds or FactKind for fact in facts_of(incident, kind)), key=order_of)
@@ -66,22 +66,22 @@ def fact_with_id(incident: Incident, fact_id: str) -> Fact:
 
 
 def of_resource(incident: Incident, resource: str, *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds on a resource, in order of time."""
+    """Return the facts of `kinds` about a resource, in order of time."""
     return _by_field(incident, "resource", kinds).get(resource, [])
 
 
 def of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds on a node, in order of time."""
+    """Return the facts of `kinds` about a node, in order of time."""
     return _by_field(incident, "node", kinds).get(node, [])
 
 
 def following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds that belong to a fact, in order of time."""
+    """Return the facts of `kinds` whose `follows` is `fact`, in order of time."""
     return _by_field(incident, "follows", kinds).get(fact.id, [])
 
 
 def during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds that may have held in the `span` of another one, in order of time."""
+    """Return the facts of `kinds` that may overlap `span`, in order of time."""
     return _by_time(incident, kinds).touching(*span)
 
 

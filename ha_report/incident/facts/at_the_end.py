@@ -1,4 +1,4 @@
-"""Looks up the facts that hold when the files end."""
+"""Looks up the facts that are still true at the end of the files."""
 
 from collections.abc import Collection, Iterable
 
@@ -9,23 +9,23 @@ from ha_report.incident.incident import Incident
 
 
 def lasting(incident: Incident, *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds that hold at the end."""
+    """Return the facts of `kinds` that are still true at the end."""
     return [fact for fact in facts_of(incident, *kinds) if fact.lasts]
 
 
 def of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
-    """Return all facts of some kinds on resources, or on the members of groups and clones."""
+    """Return the facts of `kinds` about the named resources, or about their members if they are groups or clones."""
     members = (member for name in names for member in primitives_in(incident, name))
     return [fact for member in members for fact in of_resource(incident, member, *kinds)]
 
 
 def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
-    """Return those of `of_services` that hold at the end."""
+    """Return the facts of `kinds` about the named resources that are still true at the end."""
     return [fact for fact in of_services(incident, names, *kinds) if fact.lasts]
 
 
 def lasting_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
-    """Return the facts of some kinds that hold for nodes at the end."""
+    """Return the facts of `kinds` about `nodes` that are still true at the end."""
     return [fact for fact in lasting(incident, *kinds) if fact.node in nodes]
 
 

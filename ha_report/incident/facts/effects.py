@@ -18,7 +18,7 @@ from ha_report.incident.tolerances import CLOCK_SKEW, FENCING_DEVICE, LINKS_FIRS
 OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
 TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
 FENCING_RESULTS = (FactKind.FENCED, FactKind.FENCING_FAILED, FactKind.FENCING_CONFIRMED)
-ON_PURPOSE = ("disabled", "removed")  # how an outage came about that is none
+ON_PURPOSE = ("disabled", "removed")  # values of `how` for intended downtime
 _BY_SCHEDULER = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
 
 
@@ -35,7 +35,7 @@ def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
 
 
 def is_recovery(incident: Incident, fact: Fact) -> bool:
-    """Say whether a fact has ended for the better: a split or a broken link also ends when a node goes down."""
+    """Say whether a fact ended in a recovery: a split or a broken link also ends when a node goes down."""
     if fact.end is None or fact.end.latest_us is None:
         return False
     if fact.kind is FactKind.ABSENT:
@@ -48,7 +48,7 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
     )
 
 
-def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
+def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     """Yield what a failure led to, and the outage that it prolonged."""
     yield from following(
         incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
@@ -62,11 +62,11 @@ def _of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
 
-def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
+def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
     """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
     yield from following(incident, outage, *TRANSFERS, FactKind.HELD)
     if outage.lasts and outage.how != PeriodCause.DEPENDENCY.value:
-        yield from _of_waiting(incident, outage)
+        yield from _outages_of_dependents(incident, outage)
     if outage.how != PeriodCause.FAILURE.value:
         return
     needed = outage.resource if constraint_edges(incident) else None
@@ -74,17 +74,17 @@ def _of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
         yield from dependents.touching(*outage.span)
 
 
-def _of_waiting(incident: Incident, fact: Fact) -> Iterator[Fact]:
-    for tie in waiting_for(incident, fact.resource or "") if fact.lasts else ():
-        last = of_resource(incident, tie.dependent, FactKind.DOWN)[-1:]
+def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
+    for edge in waiting_for(incident, fact.resource or "") if fact.lasts else ():
+        last = of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
         yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
 
 
 @per_incident
 def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
-    """Return the outages that the scheduler began, by each resource that theirs needs.
+    """Return the outages that the scheduler caused, keyed by each resource that the stopped one depends on.
 
-    Without any constraints, None has those for which the scheduler gave a dependency as its reason.
+    If no constraints are known, the key None has the outages that the scheduler attributed to a dependency.
     """
     found: dict[str | None, list[Fact]] = {}
     for outage in facts_of(incident, *OUTAGES):
@@ -98,7 +98,7 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
     return {needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact))) for needed, facts in found.items()}
 
 
-def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
+def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
     yield from following(incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
     yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
@@ -107,31 +107,31 @@ def _of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
         yield from {outage.resource: outage for outage in requested}.values()
 
 
-def _of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
+def _effects_of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
     yield from _results_by_request(incident).get(request.id, ())
 
 
-def _of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
+def _effects_of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
     """Yield the absence that a fencing began or prolonged, and the success that ended failed attempts."""
     yield from (fact for fact in during(incident, result.span, FactKind.ABSENT) if fact.id == result.follows)
     yield from (fact for fact in during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
 
 
-def _of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
+def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
     yield from _begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
     yield from (fact for fact in _begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value)
 
 
-def _of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
+def _effects_of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
     if link.time_us is not None:
         yield from during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), FactKind.SPLIT)
 
 
-def _of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
+def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
     yield from following(incident, loss, *OUTAGES)
 
 
-def _of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
+def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
     if standby.begin.earliest_us is not None:
         stopped = _begun_within(incident, *standby.span)
         yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
@@ -179,14 +179,14 @@ def _results_by_request(incident: Incident) -> dict[str, list[Fact]]:
 
 
 _EFFECTS: dict[FactKind, Callable[[Incident, Fact], Iterator[Fact]]] = {
-    FactKind.FAILED: _of_failure,
-    FactKind.HELD: _of_waiting,
-    FactKind.ABSENT: _of_absence,
-    FactKind.STANDBY: _of_standby,
-    FactKind.FENCING_REQUESTED: _of_request,
-    FactKind.SPLIT: _of_split,
-    FactKind.LINK_DOWN: _of_link,
-    FactKind.NO_QUORUM: _of_lost_quorum,
-    **dict.fromkeys(OUTAGES, _of_outage),
-    **dict.fromkeys(FENCING_RESULTS, _of_fencing),
+    FactKind.FAILED: _effects_of_failure,
+    FactKind.HELD: _outages_of_dependents,
+    FactKind.ABSENT: _effects_of_absence,
+    FactKind.STANDBY: _effects_of_standby,
+    FactKind.FENCING_REQUESTED: _effects_of_request,
+    FactKind.SPLIT: _effects_of_split,
+    FactKind.LINK_DOWN: _effects_of_link,
+    FactKind.NO_QUORUM: _effects_of_lost_quorum,
+    **dict.fromkeys(OUTAGES, _effects_of_outage),
+    **dict.fromkeys(FENCING_RESULTS, _effects_of_fencing),
 }

@@ -1,4 +1,4 @@
-"""Ends the facts that the files cannot follow to their end.
+"""Marks the end of ongoing facts as unknown if every node with a log has left the cluster.
 
 The log and the saved CIB of a node that has left show nothing of what the other nodes did afterwards.
 """
@@ -18,24 +18,24 @@ _CHANGED_BY_OTHERS = (
 
 
 def up_to_horizon(incident: Incident, kind: FactKind, facts: list[Fact]) -> list[Fact]:
-    """Return the facts of a kind; one that held when the last node with a log left may have ended at any later time."""
-    horizon_us = _horizon_us(incident) if kind in _CHANGED_BY_OTHERS else None
-    if horizon_us is None:
+    """Return `facts`, giving an unknown end to those that were ongoing when the last node with a log left."""
+    evidence_end_us = _evidence_end_us(incident) if kind in _CHANGED_BY_OTHERS else None
+    if evidence_end_us is None:
         return facts
     return [
-        fact._replace(end=Bounds(last_of(horizon_us, fact.begin.earliest_us), None)) if fact.lasts else fact
+        fact._replace(end=Bounds(last_of(evidence_end_us, fact.begin.earliest_us), None)) if fact.lasts else fact
         for fact in facts
     ]
 
 
 @per_incident
-def _horizon_us(incident: Incident) -> int | None:
+def _evidence_end_us(incident: Incident) -> int | None:
     """Return when the last node with a log left for good, if others went on and no later status shows them."""
     history = history_of(incident)
     logged = [node for node in history.nodes if history.times.has_log(node)]
     last = [absence for node in logged for absence in absences_of(incident, node)[-1:]]
     gone = [absence for absence in last if absence.end is None and absence.onset is not Onset.CUT_OFF]
-    if len(gone) < len(logged) or not any(own[-1].state == Membership.ONLINE for own in history.nodes.values()):
+    if len(gone) < len(logged) or not any(periods[-1].state == Membership.ONLINE for periods in history.nodes.values()):
         return None
     left_us = last_of(*(absence.begin.earliest_us for absence in gone))
     noticed_us = last_of(*(absence.noticed_us for absence in gone)) or 0

@@ -1,4 +1,4 @@
-"""Each reported departure of a node with its absence and its facts: what rules ask instead of searching the events."""
+"""Combines each reported departure of a node with its absence and facts, so that rules need not search the events."""
 
 from typing import NamedTuple
 
@@ -28,14 +28,14 @@ from ha_report.incident.tolerances import (
     ROUNDING,
 )
 
-_OF_KIND = {"shutdown": Onset.REQUEST, "left": Onset.LEFT, "cut off": Onset.CUT_OFF}
+_ONSET_BY_KIND = {"shutdown": Onset.REQUEST, "left": Onset.LEFT, "cut off": Onset.CUT_OFF}
 
 
 class Episode(NamedTuple):
     """A departure that other nodes reported, and what belongs to it."""
 
     departure: Departure
-    absence: Absence | None  # None: the history has no such node, as only its number is known, or it stayed in a split
+    absence: Absence | None  # None: only the node's id is known, or it was on the surviving side of a split
     fact: Fact  # without an absence it is not listed, and has no id
     boot_end: BootEnd | None  # how its machine went down, if it has booted since
 
@@ -68,7 +68,7 @@ def episodes(incident: Incident) -> dict[Departure, Episode]:
 
 
 def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
-    onset, begin = _OF_KIND.get(departure.kind, Onset.LOST), at(departure.time_us)
+    onset, begin = _ONSET_BY_KIND.get(departure.kind, Onset.LOST), at(departure.time_us)
     if onset in (Onset.LOST, Onset.CUT_OFF):
         begin = within(in_ring_until(incident, departure), silent_since(incident, departure))
     end = None if departure.back_us is None else at(departure.back_us)
@@ -77,7 +77,7 @@ def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
 
 
 def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
-    """Return the episodes that may have lasted in a span.  No cluster takes longer than its token to notice a loss."""
+    """Return the episodes that may overlap `span`; a loss precedes its report by at most the token timeout."""
     return _by_time(incident).touching(*span)
 
 
@@ -90,13 +90,13 @@ def _by_time(incident: Incident) -> TimeIndex[Episode]:
 
 
 def reset_span(episode: Episode) -> tuple[int, int]:
-    """Return when a fence device would have answered if it had reset the node: when that was off, or on again."""
+    """Return the span in which a fence device would have answered, had it reset the node."""
     noticed_us = episode.departure.time_us
     return (episode.fact.time_us or noticed_us) - LINK_PINGS, noticed_us + POWER_CYCLE
 
 
 def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
-    """Return the loss of quorum that the new membership meant for those that reported a departure."""
+    """Return the loss of quorum that a departure caused for the nodes that reported it."""
     noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
     for loss in during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
         if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
@@ -139,7 +139,7 @@ def shutdown_of(incident: Incident, episode: Episode) -> Request | None:
 
 
 def lasting_absence(incident: Incident, node: str) -> Fact | None:
-    """Return the absence in which a node is when the files end."""
+    """Return the node's absence that is ongoing at the end of the files."""
     return next((fact for fact in of_node(incident, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
 
 
@@ -161,7 +161,7 @@ def failure_of_fencing(incident: Incident, fencing: Fencing) -> Fact | None:
 
 
 def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
-    """Return by when nothing waited for a failed fencing any longer.  A test by hand has no such end until one succeeds."""
+    """Return when a failed fencing stopped blocking the cluster.  A manual test is over only once a fencing succeeds."""
     failed = failure_of_fencing(incident, fencing)
     if failed is None or failed.end is None:
         return None
@@ -170,11 +170,11 @@ def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
 
 
 def fencing_told_by(incident: Incident, notice: Event) -> Fencing | None:
-    """Return the fencing of which a running node was notified: its latest, if it had several."""
+    """Return the fencing that a running node was notified of: the one nearest in time."""
     time_us = notice.time_us or 0
     near = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
-    own = (fencing for fencing in near if fencing.node == notice.writer)
-    return min(own, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
+    node_fencings = (fencing for fencing in near if fencing.node == notice.writer)
+    return min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
 
 
 def boot_from(incident: Incident, fencing: Fencing) -> Boot | None:

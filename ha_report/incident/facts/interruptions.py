@@ -11,7 +11,7 @@ class Interruption(NamedTuple):
     """Outages that overlap."""
 
     outages: list[Fact]
-    whole: Fact  # the first of them, from the first begin to the last end
+    whole: Fact  # a copy of the first, extended to span them all
 
 
 def interruptions(outages: Iterable[Fact]) -> list[Interruption]:

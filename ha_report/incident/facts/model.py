@@ -47,11 +47,11 @@ class FactKind(Enum):
 
 
 class Fact(NamedTuple):
-    """One thing that happened or holds.  It surely held from the latest time of its begin to the earliest of its end."""
+    """An event or a state.  It was certainly true from the upper bound of `begin` to the lower bound of `end`."""
 
     kind: FactKind
     begin: Bounds
-    end: Bounds | None  # that of a moment is its begin; None: it holds when the files end
+    end: Bounds | None  # equal to `begin` for an instant; None: still true at the end of the files
     resource: str | None = None
     node: str | None = None
     others: tuple[str, ...] = ()  # nodes: where it moved from, who fenced or lost the node, who had no quorum
@@ -66,7 +66,7 @@ class Fact(NamedTuple):
 
     @property
     def time_us(self) -> int | None:
-        """The time at which it stands in a list."""
+        """The time by which it is listed."""
         return self.begin.earliest_us if self.begin.latest_us is None else self.begin.latest_us
 
     @property
@@ -76,12 +76,12 @@ class Fact(NamedTuple):
 
     @property
     def span(self) -> tuple[int, int]:
-        """The widest time in which it may have held."""
+        """The longest period in which it may have been true."""
         return self.begin.earliest_us or 0, (self.end and self.end.latest_us) or END_OF_TIME
 
     @property
     def length(self) -> Bounds:
-        """The least and the most that it lasted, in microseconds; None: the files set no limit, or it has not ended."""
+        """Its minimum and maximum duration in microseconds; a bound is None if it is unknown or the fact is ongoing."""
         if self.end is None:
             return Bounds()
         (first_begin, last_begin), (first_end, last_end) = self.begin, self.end
@@ -97,10 +97,10 @@ def numbered(facts: Iterable[Fact]) -> list[Fact]:
 
 
 def order_of(fact: Fact) -> int:
-    """Return the key by which facts are in order."""
+    """Return the sort key for facts."""
     return fact.begin.latest_us or fact.begin.earliest_us or END_OF_TIME
 
 
 def lines(*shown: Source | Event | None) -> tuple[Source, ...]:
-    """Return the places of some lines, each once."""
+    """Return the sources of the given lines and events, without duplicates."""
     return tuple(dict.fromkeys(Source(each.file, each.line) for each in shown if each is not None))

@@ -1,4 +1,4 @@
-"""Which facts belong to a split or to a lost network, and the reports of silence after which the logs end."""
+"""Finds the facts that belong to a split or a network failure, and lost links or tokens with no logged outcome."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -16,11 +16,11 @@ from ha_report.incident.nodes.membership_changes import name_of, node_names
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCK_SKEW, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
 
-_OF_CONTACT = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
+_CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 
 
 class Silence(NamedTuple):
-    """A node's report that it has no link to another, or no token, after which its log says nothing about members."""
+    """A node's report of a lost link or token, after which its log shows no new membership."""
 
     report: Event
     fenced: list[Fact]  # the fencings that followed
@@ -53,12 +53,14 @@ def is_part_of_departure(incident: Incident, link: Fact) -> bool:
 
 
 def last_silences(incident: Incident) -> Iterator[Silence]:
-    """Yield the reports of silence that belong to no departure."""
+    """Yield the reports of lost links or tokens that belong to no departure."""
     reports = (
-        distinct_events(events_of(incident, *_OF_CONTACT)) if events_of(incident, "link-lost", "token-lost") else []
+        distinct_events(events_of(incident, *_CONNECTIVITY_KINDS))
+        if events_of(incident, "link-lost", "token-lost")
+        else []
     )
-    for own in grouped(reports, lambda event: event.writer).values():
-        for report in _unanswered(own):
+    for node_reports in grouped(reports, lambda event: event.writer).values():
+        for report in _unanswered(node_reports):
             time_us = report.time_us
             if time_us is not None and not _is_explained(incident, report, time_us):
                 yield Silence(report, during(incident, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
@@ -99,6 +101,6 @@ def outages_from(incident: Incident, node: str | None, time_us: int) -> list[Fac
 
 
 def plans_to_leave(incident: Incident, node: str | None, time_us: int) -> list[Event]:
-    """Return the plans to move resources off such a node.  The cluster may act on another sign while an agent retries."""
+    """Return the planned moves off a node around its report of a lost network; they can precede the report."""
     plans = between(events_of(incident, "action-planned"), time_us - LINKS_FIRST, time_us + ATTRIBUTE_ACTS)
     return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in (plan.value or "")]

@@ -1,4 +1,4 @@
-"""Facts on what people and jobs did."""
+"""Facts on changes and scheduled jobs."""
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import BOOT, CONFIGURATION_KINDS, TICKET, Change
@@ -9,14 +9,14 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.operations.cron_and_timer_jobs import ScheduledJob, is_recurring_monitor, jobs_before
 
-_MOST_MONITORS = 20  # the log around each is read again
+_MAX_MONITORS = 20  # the log around each is read again
 
 
 @per_incident
 def change_facts(incident: Incident) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
-    own = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
-    return dict(zip(own, numbered(map(_changed, own)), strict=True))
+    distinct = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
+    return dict(zip(distinct, numbered(map(_changed, distinct)), strict=True))
 
 
 def changes(incident: Incident) -> list[Fact]:
@@ -42,7 +42,7 @@ def _changed(change: Change) -> Fact:
 
 def jobs(incident: Incident) -> list[Fact]:
     """Return the jobs that began just before one of the latest failed monitors."""
-    monitors = [failure for failure in failed_facts(incident) if is_recurring_monitor(failure)][-_MOST_MONITORS:]
+    monitors = [failure for failure in failed_facts(incident) if is_recurring_monitor(failure)][-_MAX_MONITORS:]
     runs = {
         (failure.node, job.name, job.time_us): job
         for failure in monitors

@@ -1,4 +1,4 @@
-"""Facts on failed operations: the failures, the bans that they earn, and the clean-ups that end these."""
+"""Facts on failed operations: the failures, the bans that they cause, and the clean-ups that lift them."""
 
 from bisect import bisect_left
 from collections.abc import Iterator
@@ -21,9 +21,9 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
-Place = tuple[str, str]  # resource and node
+_ResourceAndNode = tuple[str, str]  # resource and node
 INFINITY = 1_000_000
-_OF_CLONES = ("cl-", "cl_", "ms-", "ms_")
+_CLONE_PREFIXES = ("cl-", "cl_", "ms-", "ms_")
 _NO_COUNT = ("0", "(unset)", "(null)")
 _KEEPS_RECORDS = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
 
@@ -36,21 +36,29 @@ def failed_facts(incident: Incident) -> dict[Failure, Fact]:
 
 
 def failed(incident: Incident) -> list[Fact]:
-    """Return the failed operations; those that failed alike in a row are one fact."""
+    """Return the failed operations; identical failures in a row are one fact."""
     return list(failed_facts(incident).values())
+
+
+def _how_it_failed(failure: Failure) -> str:
+    if not failure.has_result:
+        return "reported"
+    if failure.timed_out:
+        return "timed out"
+    return "not running" if failure.rc == OcfRc.NOT_RUNNING else "error"
 
 
 def _failed(failure: Failure) -> Fact:
     last = failure.operations[-1]
-    how = "reported" if not failure.has_result else "timed out" if failure.timed_out else "error"
+    operation = failure.operation if failure.knows_operation else None
     return Fact(
         FactKind.FAILED,
         at(failure.time_us),
         at(microseconds(last.time) if last.time else failure.time_us),
         resource=failure.resource,
         node=failure.node,
-        how="not running" if how == "error" and failure.rc == OcfRc.NOT_RUNNING else how,
-        detail="probe" if failure.is_probe else failure.operation if failure.knows_operation else None,
+        how=_how_it_failed(failure),
+        detail="probe" if failure.is_probe else operation,
         reason=failure.reason,
         occurrences=failure.count,
         sources=tuple(sources_of(failure)[:1]),
@@ -60,8 +68,8 @@ def _failed(failure: Failure) -> Fact:
 def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
     """Return the failure of a resource on a node that happened last up to a time."""
     runs = _runs_at(incident, resource, node)
-    place = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCK_SKEW, key=lambda run: run[0])
-    return failed_facts(incident)[runs[place - 1][1]] if place else None
+    index = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCK_SKEW, key=lambda run: run[0])
+    return failed_facts(incident)[runs[index - 1][1]] if index else None
 
 
 @per_incident
@@ -79,8 +87,10 @@ def clean_ups(incident: Incident) -> list[Fact]:
     """Return when the records of a resource on a node were erased on request."""
     events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
     found = []
-    for (resource, node), own in grouped(events, _cleaned_place).items():
-        for first, *_ in in_runs(own, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT):
+    for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
+        for first, *_ in in_runs(
+            clean_up_events, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT
+        ):
             failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
             time = at(first.time_us)
             found.append(
@@ -101,19 +111,19 @@ def _is_about_resource(event: Event) -> bool:
     return event.resource is not None and "#" not in event.resource  # "#" is part of a tab in old syslogs
 
 
-def _cleaned_place(event: Event) -> Place:
+def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
     return base_name(event.resource or ""), event.writer or event.node or ""
 
 
 def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
-    """Yield the failures of operations with this on-fail, each from its time until the cluster forgot it."""
+    """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
     for failure, fact in failed_facts(incident).items():
         if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
-            forgotten_us = 0
+            cleaned_us = 0
             for time_us in (microseconds(run.time) if run.time else None for run in failure.operations):
-                if (time_us or 0) >= forgotten_us:
+                if (time_us or 0) >= cleaned_us:
                     end = _end_of_record(incident, failure, time_us)
-                    forgotten_us = (end and end.latest_us) or END_OF_TIME
+                    cleaned_us = (end and end.latest_us) or END_OF_TIME
                     yield fact._replace(begin=at(time_us)), end
 
 
@@ -130,11 +140,11 @@ def _on_fail(incident: Incident, failure: Failure) -> str | None:
 
 
 def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) -> Bounds | None:
-    """Return when the cluster forgot a failure; None if it has not."""
+    """Return when the cluster erased its record of a failure; None if it has not."""
     ends = _erasures(incident, failure.resource, failure.node or "")
-    place = bisect_left(ends, time_us or END_OF_TIME, key=lambda reading: reading.time.latest_us or END_OF_TIME)
-    if place < len(ends):
-        return within(max(ends[place].time.earliest_us or 0, time_us or 0) or None, ends[place].time.latest_us)
+    index = bisect_left(ends, time_us or END_OF_TIME, key=lambda reading: reading.time.latest_us or END_OF_TIME)
+    if index < len(ends):
+        return within(max(ends[index].time.earliest_us or 0, time_us or 0) or None, ends[index].time.latest_us)
     return within(time_us, incident.window_us[1]) if is_cleaned_up(incident, failure) else None
 
 
@@ -143,7 +153,7 @@ def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObserv
     """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
     found = [
         SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
-        for event in _of_place(incident).get((resource, node), ())
+        for event in _fail_count_events(incident).get((resource, node), ())
         if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _NO_COUNT)
     ]
     for absence in absences_of(incident, node):
@@ -161,13 +171,15 @@ def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObserv
 
 
 @per_incident
-def _of_place(incident: Incident) -> dict[Place, list[Event]]:
-    """Return the lines on fail counts, bans and clean-ups by resource and node.  A line on a clone is about what failed in it."""
+def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]]:
+    """Return fail counts, bans and clean-ups by resource and node; a clone's lines go to its failed members."""
     kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
-    found: dict[Place, list[Event]] = {}
+    found: dict[_ResourceAndNode, list[Event]] = {}
     for event in filter(_is_about_resource, events_of(incident, *kinds)):
         name, node = (
-            _cleaned_place(event) if event.kind == "resource-cleaned" else (base_name(event.resource or ""), event.node)
+            _cleaned_resource_and_node(event)
+            if event.kind == "resource-cleaned"
+            else (base_name(event.resource or ""), event.node)
         )
         members = primitives_in(incident, name)
         if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
@@ -181,36 +193,40 @@ def _of_place(incident: Incident) -> dict[Place, list[Event]]:
 def _failed_in(incident: Incident, clone: str, node: str | None) -> list[str]:
     """Return what failed on a node in a clone that no configuration shows: pcs and crm name it after its primitive."""
     failed = {each.resource for each in failures(incident) if each.node == node}
-    names = (clone.removesuffix("-clone"), clone.removesuffix("-master"), clone[3:] if clone[:3] in _OF_CLONES else "")
+    names = (
+        clone.removesuffix("-clone"),
+        clone.removesuffix("-master"),
+        clone[3:] if clone[:3] in _CLONE_PREFIXES else "",
+    )
     return [name for name in names if name in failed][:1]
 
 
 def bans_by_failures(incident: Incident) -> Iterator[Fact]:
     """Yield when failures kept a resource off a node, or off all nodes."""
     counts = grouped(incident.fail_counts, lambda count: (base_name(count.resource), count.node))
-    for resource, node in dict.fromkeys([*_of_place(incident), *counts]):
-        for on in _times_banned(incident, resource, node, counts.get((resource, node), [])):
+    for resource, node in dict.fromkeys([*_fail_count_events(incident), *counts]):
+        for ban in _times_banned(incident, resource, node, counts.get((resource, node), [])):
             where = node or _fatal_node(incident, resource)
-            failure = last_failure(incident, resource, where, on.begin.latest_us)
-            begin = on.begin
+            failure = last_failure(incident, resource, where, ban.begin.latest_us)
+            begin = ban.begin
             if begin.earliest_us is None and failure and failure.occurrences == 1:
                 begin = within(failure.time_us, begin.latest_us)
             yield Fact(
                 FactKind.BANNED,
                 begin,
-                on.end,
+                ban.end,
                 resource,
                 node or None,
-                how=on.how,
+                how=ban.how,
                 follows=failure and failure.id,
-                sources=lines(_announcement(incident, (resource, node), on), *on.sources),
+                sources=lines(_announcement(incident, (resource, node), ban), *ban.sources),
             )
 
 
-def _announcement(incident: Incident, place: Place, ban: TimeOn) -> Event | None:
+def _announcement(incident: Incident, key: _ResourceAndNode, ban: TimeOn) -> Event | None:
     """Return the scheduler's line on a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us or 0
-    near = between(_of_place(incident).get(place, []), time_us - ROUNDING, time_us + ONE_MOMENT)
+    near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
     return next((event for event in near if event.kind == "banned-by-failures"), None)
 
 
@@ -220,10 +236,10 @@ def _fatal_node(incident: Incident, resource: str) -> str | None:
 
 
 def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[TimeOn]:
-    events = _of_place(incident).get((resource, node), [])
-    limit = _limit(incident, resource, counts)
+    events = _fail_count_events(incident).get((resource, node), [])
+    limit = _migration_threshold(incident, resource, counts)
     readings = list(_by_counts(events, limit))
-    if not readings or limit is None:  # the scheduler can repeat a ban after the count was erased, so that counts more
+    if not readings or limit is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         readings += _by_scheduler(events)
     readings += (
         _reading(event, "hard error" if node else "fatal error")
@@ -237,8 +253,8 @@ def _times_banned(incident: Incident, resource: str, node: str, counts: list[Fai
         return []
     readings += _erasures(incident, resource, failed_on)
     readings += _later_starts(incident, resource, node)
-    own = failures_at(incident, resource, failed_on)
-    if own and all(is_cleaned_up(incident, failure) for failure in own):
+    node_failures = failures_at(incident, resource, failed_on)
+    if node_failures and all(is_cleaned_up(incident, failure) for failure in node_failures):
         readings.append(seen(incident.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
 
@@ -269,7 +285,7 @@ def _is_at_once(first: Event, second: Event) -> bool:
     return (second.time_us or 0) - (first.time_us or 0) <= ROUNDING
 
 
-def _limit(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
+def _migration_threshold(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
     """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
     shown = next((count.threshold for count in counts if count.threshold), None)
     text = shown or migration_threshold_of(incident, resource)
@@ -277,7 +293,9 @@ def _limit(incident: Incident, resource: str, counts: list[FailCount]) -> int | 
 
 
 def _number(text: str) -> int:
-    return INFINITY if "INFINITY" in text.upper() else min(int(text[:9]), INFINITY) if text.isdecimal() else 0
+    if "INFINITY" in text.upper():
+        return INFINITY
+    return min(int(text[:9]), INFINITY) if text.isdecimal() else 0
 
 
 def _is_reached(count: FailCount, limit: int | None) -> bool:
@@ -297,8 +315,8 @@ def _by_counts(events: list[Event], limit: int | None) -> Iterator[SwitchObserva
 
 
 def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
-    """Yield that a resource was not banned when it started."""
-    places = history_of(incident).periods.get(resource, {})
-    for periods in (places.get(node, ()),) if node else places.values():
+    """Yield a "not banned" observation for each successful start."""
+    by_node = history_of(incident).periods.get(resource, {})
+    for periods in (by_node.get(node, ()),) if node else by_node.values():
         starts = (period for period in periods if period.operation == "start" and period.role)
         yield from (seen(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us)

@@ -1,4 +1,4 @@
-"""Facts on fencing: the request, each device that was tried, and the result.  A request is no result."""
+"""Facts on fencing: the request, each device that was tried, and the result."""
 
 from collections.abc import Iterator
 
@@ -30,7 +30,8 @@ from ha_report.incident.tolerances import FENCING_DEVICE, NEW_MEMBERSHIP, ROUNDI
 def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
     """Return the fact of each request to fence a node."""
     requests = sorted(
-        (each for own in fence_requests(incident).values() for each in own), key=lambda each: each.time_us
+        (each for node_requests in fence_requests(incident).values() for each in node_requests),
+        key=lambda each: each.time_us,
     )
     return dict(zip(requests, numbered(_requested(incident, each) for each in requests), strict=True))
 
@@ -63,10 +64,12 @@ def devices_tried(incident: Incident) -> list[Fact]:
         event for event in distinct_events(events_of(incident, "fencing-device-result")) if event.node and event.value
     ]
     answers = [event for event in answers if not is_unfencing(event)]
-    own = [event for event in answers if event.rc is not None] or answers  # the others repeat these to the originator
+    originals = [
+        event for event in answers if event.rc is not None
+    ] or answers  # the others repeat these to the originator
     found = []
     for (node, device, has_worked), events in grouped(
-        own, lambda event: (event.node, event.value, device_worked(event))
+        originals, lambda event: (event.node, event.value, device_worked(event))
     ).items():
         for run in [[event] for event in events] if has_worked else in_runs(events, _is_retry):
             first, how = run[0], "succeeded" if has_worked else "failed"
@@ -89,7 +92,7 @@ def _is_retry(run: list[Event], event: Event) -> bool:
 
 def results(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return the fencings that succeeded, those that failed, or those that were confirmed by hand."""
-    return [fact for own in result_facts(incident).values() for fact in own if fact.kind is kind]
+    return [fact for fencing_facts in result_facts(incident).values() for fact in fencing_facts if fact.kind is kind]
 
 
 @per_incident
@@ -98,7 +101,7 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
     episodes = {
         fencing: absent_facts(incident)[absence].id for absence in absences(incident) for fencing in absence.fencings
     }
-    made = [
+    pairs = [
         (
             fencing,
             fact._replace(
@@ -110,17 +113,24 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
     ]
     found: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
     for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
-        own = sorted((pair for pair in made if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
-        for (fencing, _), fact in zip(own, numbered(fact for _, fact in own), strict=True):
+        pairs_of_kind = sorted((pair for pair in pairs if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
+        for (fencing, _), fact in zip(pairs_of_kind, numbered(fact for _, fact in pairs_of_kind), strict=True):
             found[fencing].append(fact)
     return found
+
+
+def _how_it_failed(fencing: Fencing) -> str | None:
+    if fencing.no_device:
+        return "no device"
+    if fencing.timed_out:
+        return "timed out"
+    return None if fencing.only_listed else "error"  # a status need not say why
 
 
 def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
     failed = [event for event in fencing.results if not worked(event)]
     if failed and (not fencing.done or (failed[-1].time_us or 0) < fencing.end_us):
-        other = None if fencing.only_listed else "error"  # a status need not say why
-        how = "no device" if fencing.no_device else "timed out" if fencing.timed_out else other
+        how = _how_it_failed(fencing)
         fact = Fact(
             FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
         )

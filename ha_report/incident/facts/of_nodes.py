@@ -25,7 +25,7 @@ from ha_report.incident.model.core import MEMBER, Source
 from ha_report.incident.nodes.membership_changes import label_of, node_names
 from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
-_MAY_RUN_ON = (Onset.CUT_OFF, Onset.LOST)
+_MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 
 
 @per_incident
@@ -36,7 +36,7 @@ def absent_facts(incident: Incident) -> dict[Absence, Fact]:
 
 
 def absent(incident: Incident) -> list[Fact]:
-    """Return when nodes were no members."""
+    """Return when nodes were not members."""
     return list(absent_facts(incident).values())
 
 
@@ -70,7 +70,7 @@ def members(incident: Incident) -> list[Fact]:
 
 
 def _unless_in_minority(incident: Incident, fact: Fact) -> Iterator[Fact]:
-    """Yield a time as a member without the times in which the node had lost most others: it may have been cut off."""
+    """Yield a membership without the periods in which the node had lost most others: it may have been cut off."""
     for lost in _minority_views(incident).get(fact.node, ()):
         if (fact.begin.latest_us or 0) <= (lost.noticed_us or 0) <= fact.span[1]:
             yield fact._replace(end=Bounds(last_of(lost.begin.earliest_us, fact.begin.latest_us), None))
@@ -139,7 +139,11 @@ def dcs(incident: Incident) -> list[Fact]:
             begin = within(span.begin_us, _accepted_as_dc_us(incident, node, span))
             if not history_of(incident).times.covers(node, span.begin_us):
                 begin = begin if _has_seen_election(incident, span) else Bounds(None, span.begin_us)
-                end = Bounds(end.earliest_us, None) if end and (not absence or absence.onset in _MAY_RUN_ON) else end
+                end = (
+                    Bounds(end.earliest_us, None)
+                    if end and (not absence or absence.onset in _MAY_KEEP_RUNNING)
+                    else end
+                )
             found.append(Fact(FactKind.DC, begin, end, node=node, sources=lines(span.source)))
     return numbered(found)
 
@@ -151,7 +155,7 @@ def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
 
 
 def _has_seen_election(incident: Incident, span: Span) -> bool:
-    """Say whether the log that names a DC had lost the one before: a node that joins names one that may be old."""
+    """Say whether the log shows the previous DC being unset: a joining node may name a DC that was elected long ago."""
     unset = between(events_of(incident, "dc-unset"), span.begin_us - NEW_MEMBERSHIP, span.begin_us)
     return any(span.source and event.file == span.source.file for event in unset)
 
@@ -175,19 +179,25 @@ def standbys(incident: Incident) -> list[Fact]:
 
 def maintenances(incident: Incident) -> list[Fact]:
     """Return when the cluster, or a node, was in maintenance mode."""
-    whole = (Fact(FactKind.MAINTENANCE, on.begin, on.end, sources=on.sources) for on in cluster_maintenance(incident))
+    whole = (
+        Fact(FactKind.MAINTENANCE, period.begin, period.end, sources=period.sources)
+        for period in cluster_maintenance(incident)
+    )
     return numbered([*whole, *_in_mode(incident, FactKind.MAINTENANCE, "maintenance")])
 
 
 def _in_mode(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
     names = node_names(incident)  # without a CIB, a change has only the id of its node
     by_subject = changes_of_setting(incident, f"attributes {mode}")
-    changes = {names.get(node, label_of(node)) if node.isdecimal() else node: own for node, own in by_subject.items()}
+    changes = {
+        names.get(node, label_of(node)) if node.isdecimal() else node: node_changes
+        for node, node_changes in by_subject.items()
+    }
     shown = _shown_modes(incident)
     for node in dict.fromkeys([*known_nodes(incident), *changes]):
         readings = [seen(time_us, source, is_on=what == mode) for time_us, what, source in shown.get(node, ())]
-        for on in times_on([*readings, *switched(changes.get(node, ()))]):
-            yield Fact(kind, on.begin, on.end, node=node, how="request", sources=on.sources)
+        for period in times_on([*readings, *switched(changes.get(node, ()))]):
+            yield Fact(kind, period.begin, period.end, node=node, how="request", sources=period.sources)
 
 
 @per_incident

@@ -34,33 +34,33 @@ def outages(incident: Incident, kind: FactKind) -> list[Fact]:
 @per_incident
 def _outages(incident: Incident) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
-    whole = (fact for name in names for fact in _of_resource(incident, name))
-    found = [part for fact in whole for part in _around_killed_starts(incident, fact)]
+    whole = (fact for name in names for fact in _outages_of(incident, name))
+    found = [part for fact in whole for part in _split_at_killed_starts(incident, fact)]
     return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)}
 
 
-def _of_resource(incident: Incident, name: str) -> Iterator[Fact]:
+def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
     runs, gaps = _Runs(runs_of(incident, FactKind.RAN).get(name, [])), all_gaps_of(incident, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
-        fact = _of_gap(incident, gap, runs, continues=continues)
+        fact = _fact_of_gap(incident, gap, runs, continues=continues)
         stopped = stopped if continues else fact.begin
         if continues and gap.kind == DISABLED:  # disabling what is down neither begins an outage nor ends one
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
         elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
             fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
-        for part in _as_witnessed(incident, fact, stopped.latest_us):
-            yield from _until_start_was_asked(incident, part)
+        for part in _split_at_unobserved(incident, fact, stopped.latest_us):
+            yield from _split_at_unanswered_start(incident, part)
     yield from _before_found_runs(incident, name)
     is_down = is_down_now(incident, name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
         fact = _at_the_end(incident, name, runs, is_down=bool(is_down))
-        yield from _as_witnessed(incident, fact, fact.begin.latest_us)
+        yield from _split_at_unobserved(incident, fact, fact.begin.latest_us)
 
 
-def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
-    """Yield an outage; as far as the resource may have run since `stopped_us` without a line, it is only unseen."""
+def _split_at_unobserved(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
+    """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
     end_us, until_us = fact.end.earliest_us if fact.end else _as_of_us(incident), None
     status = last_status(incident)
     is_unconfirmed = (
@@ -86,16 +86,16 @@ def _as_witnessed(incident: Incident, fact: Fact, stopped_us: int | None) -> Ite
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
 
 
-def _until_start_was_asked(incident: Incident, fact: Fact) -> Iterator[Fact]:
-    """Yield a time that is unseen only since a start got no answer as an outage up to that start, and the rest."""
+def _split_at_unanswered_start(incident: Incident, fact: Fact) -> Iterator[Fact]:
+    """Split an UNSEEN period at a start without a result: until that start, the resource is known to be down."""
     name, stopped_us = fact.resource or "", fact.begin.latest_us
     if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
-        asked_us = unanswered_start_us(
+        requested_us = unanswered_start_us(
             incident, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         )
-        if asked_us and may_have_run_until(incident, name, stopped_us, asked_us - ROUNDING) is None:
-            yield fact._replace(kind=FactKind.DOWN, end=Bounds(asked_us, fact.end and fact.end.latest_us))
-            fact = fact._replace(begin=at(asked_us))
+        if requested_us and may_have_run_until(incident, name, stopped_us, requested_us - ROUNDING) is None:
+            yield fact._replace(kind=FactKind.DOWN, end=Bounds(requested_us, fact.end and fact.end.latest_us))
+            fact = fact._replace(begin=at(requested_us))
     yield fact
 
 
@@ -111,9 +111,9 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
         logged_us = first_of(
             *(history_of(incident).times.covered_until(node, begin.latest_us) for node in cluster_nodes(incident))
         )
-        asked_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
+        requested_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
-            end = within(asked_us or logged_us, found_us)
+            end = within(requested_us or logged_us, found_us)
             is_seen = is_witnessed(incident, name, begin.latest_us, end.earliest_us or 0)
             fact = Fact(
                 FactKind.DOWN if is_seen else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
@@ -121,7 +121,7 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
             yield _with_cause(incident, fact, before)
 
 
-def _around_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _split_at_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
     starts = killed_starts(incident, fact.resource or "")
     for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is FactKind.DOWN else ():
@@ -133,7 +133,7 @@ def _around_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
 
 
 class _Runs:
-    """The runs of one resource, by the times at which the history has them begin and end."""
+    """The runs of one resource, indexed by their start and end times."""
 
     def __init__(self, runs: Sequence[BoundedRun]) -> None:
         self._beginning = {run.first.begin_us: run for run in reversed(runs)}
@@ -148,36 +148,43 @@ class _Runs:
         return None if time_us is None else self._beginning.get(time_us)
 
     def has_none_between(self, gap: Downtime, following: Downtime) -> bool:
-        """Say whether a gap goes on as another, as when the resource is disabled or enabled while it is down."""
+        """Say whether no run separates two gaps, as when the resource is disabled or enabled while it is down."""
         return gap.end_us == following.begin_us and following.begin_us not in self._beginning
 
     def ended_by(self, time_us: int) -> tuple[BoundedRun, Bounds] | None:
-        """Return the last run that had ended at a time, and when all that ended by then had."""
-        place = bisect_right(self._ended, time_us, key=_end_us) - 1
-        if place < 0:
+        """Return the last run that had ended by `time_us`, and the bounds of the time when all such runs had ended."""
+        index = bisect_right(self._ended, time_us, key=_end_us) - 1
+        if index < 0:
             return None
-        run = self._ended[place]
+        run = self._ended[index]
         is_open = run.fact.end is not None and run.fact.end.latest_us is None
         run = (
             run
-            if is_open or (run.fact.end or Bounds()).latest_us == self._latest[place]
-            else self._by_latest_end[self._latest[place]]
+            if is_open or (run.fact.end or Bounds()).latest_us == self._latest[index]
+            else self._by_latest_end[self._latest[index]]
         )
-        return run, within(self._earliest[place], None if is_open else self._latest[place])
+        return run, within(self._earliest[index], None if is_open else self._latest[index])
 
 
 def _end_us(run: BoundedRun) -> int:
     return (run.after.begin_us if run.after else None) or END_OF_TIME
 
 
-def _of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: bool) -> Fact:
+def _fact_of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following, ended = (
         runs.begun_at(gap.end_us),
         runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None,
     )
-    end = None if gap.end_us is None else following.fact.begin if following else at(gap.end_us)
-    begin = ended[1] if ended else at(gap.begin_us) if continues else Bounds(None, _first_stopped_us(incident, gap))
+    end = None
+    if gap.end_us is not None:
+        end = following.fact.begin if following else at(gap.end_us)
+    if ended:
+        begin = ended[1]
+    elif continues:
+        begin = at(gap.begin_us)
+    else:
+        begin = Bounds(None, _first_stopped_us(incident, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
         begin = within(begin.earliest_us, _as_of_us(incident))
     is_known = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
@@ -192,9 +199,9 @@ def _of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: bool) 
 
 
 def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
-    """Return by when a resource was down of which no run is known before a gap."""
-    places = {} if gap.ran_before else history_of(incident).periods[gap.resource]
-    first = (period for periods in places.values() for period in periods if period.begin_us == gap.begin_us)
+    """Return by when a resource was down, for a gap that no known run precedes."""
+    by_node = {} if gap.ran_before else history_of(incident).periods[gap.resource]
+    first = (period for periods in by_node.values() for period in periods if period.begin_us == gap.begin_us)
     return last_of(gap.begin_us, *(done_us(incident, period) for period in first if period.operation == "stop"))
 
 
@@ -212,13 +219,13 @@ def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
     if ended_by.cause == PeriodCause.LOST_NODE:
         return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
     time_us = ended_by.begin_us or 0
-    alone = [
+    quorum_losses = [
         each
         for each in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
         if node in each.others
     ]
-    if alone and ended_by.cause != PeriodCause.REQUEST:
-        return fact._replace(how="no quorum", follows=alone[0].id)
+    if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
+        return fact._replace(how="no quorum", follows=quorum_losses[0].id)
     unplanned = _unplanned_absences(incident).touching(time_us, fact.span[1])
     return fact._replace(follows=unplanned[0].id if unplanned else None)
 
@@ -229,9 +236,10 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     periods = history_of(incident).periods[run.first.resource][run.first.node]
     if ended_by is None or ended_by.begin_us is None:
         return None
-    own = periods[bisect_left(periods, ended_by.begin_us, key=lambda period: period.begin_us or 0) :][:3]
+    next_periods = periods[bisect_left(periods, ended_by.begin_us, key=lambda period: period.begin_us or 0) :][:3]
     return next(
-        (each.confirmed_us for each in own if each == ended_by and each.operation == "monitor"), ended_by.begin_us
+        (each.confirmed_us for each in next_periods if each == ended_by and each.operation == "monitor"),
+        ended_by.begin_us,
     )
 
 
@@ -246,7 +254,7 @@ def _after_failed_start(incident: Incident, fact: Fact) -> Fact:
 
 
 def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) -> Fact:
-    """Return that a resource does not run at the end, or is not known to, where no line shows since when."""
+    """Return the DOWN or UNSEEN fact at the end of the files, for a resource whose stop no line shows."""
     ended = runs.ended_by(END_OF_TIME)
     begin = within(ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _as_of_us(incident)))
     if not is_down:
@@ -304,9 +312,9 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
 
 
 def _ends_unpromoted(incident: Incident, name: str) -> bool:
-    """Say whether instances run at the end, and none is promoted; a status still lists one as that which was found dead."""
-    places = whereabouts(incident, name)
-    is_known = places.runs and places.every_node_known and not (places.possibly or places.unknown)
+    """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
+    location = whereabouts(incident, name)
+    is_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
     return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)
 
@@ -324,9 +332,11 @@ def _moves(incident: Incident) -> list[Fact]:
     found: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         is_clone = name in multi_node_resources(incident)
-        for own in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
+        for sequence in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
             pairs = (
-                (before, after) for before, after in pairwise(own) if _end_us(before) <= (after.first.begin_us or 0)
+                (before, after)
+                for before, after in pairwise(sequence)
+                if _end_us(before) <= (after.first.begin_us or 0)
             )
             found += filter(
                 None,
@@ -368,7 +378,7 @@ def _move(
 
 
 def ran_twice(incident: Incident) -> list[Fact]:
-    """Return when a service that is no clone surely ran on two nodes at once."""
+    """Return when a service that is not a clone certainly ran on two nodes at once."""
     found: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         if name not in multi_node_resources(incident) and is_user_service(incident, name):

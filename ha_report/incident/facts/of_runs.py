@@ -37,7 +37,7 @@ _BEGINNING = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("prom
 class BoundedRun(NamedTuple):
     """A time in which a resource ran, or was promoted, on a node."""
 
-    fact: Fact  # without an id: where logs are missing, `ran` tells it in parts
+    fact: Fact  # without an id, as `ran` may split it where logs are missing
     first: ResourcePeriod
     ended_by: (
         ResourcePeriod | None
@@ -55,8 +55,8 @@ def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
     )
     found = [
         run
-        for places in history_of(incident).periods.values()
-        for periods in places.values()
+        for by_node in history_of(incident).periods.values()
+        for periods in by_node.values()
         for run in _runs(incident, kind, periods, has_role)
     ]
     found.sort(key=lambda run: order_of(run.fact))
@@ -65,12 +65,12 @@ def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
 
 def ran(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran on nodes, or when they were promoted there."""
-    runs = (run for own in runs_of(incident, kind).values() for run in own)
-    return numbered(part for run in runs for part in _as_watched(incident, run))
+    runs = (run for resource_runs in runs_of(incident, kind).values() for run in resource_runs)
+    return numbered(part for run in runs for part in _observed_parts(incident, run))
 
 
-def _as_watched(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
-    """Yield a run in parts: without the times in which no log would show its stop."""
+def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
+    """Yield the parts of a run during which a log would have shown its stop."""
     fact, confirmed_us = run.fact, run.confirmed_us or 0
     end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
     is_logged = fact.node and fact.time_us and history_of(incident).times.has_any_log
@@ -91,17 +91,17 @@ def _as_watched(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
 def _runs(
     incident: Incident, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
 ) -> Iterator[BoundedRun]:
-    for is_run, group in groupby(range(len(periods)), key=lambda place: has_role(periods[place])):
-        places = list(group)
+    for is_run, group in groupby(range(len(periods)), key=lambda index: has_role(periods[index])):
+        indexes = list(group)
         if not is_run:
             continue
         first, last = (
-            periods[places[0]],
-            max((place for place in places if periods[place].state in RUNS), default=places[0]),
+            periods[indexes[0]],
+            max((index for index in indexes if periods[index].state in RUNS), default=indexes[0]),
         )
-        following = periods[last + 1 : places[-1] + 4]
-        after = periods[places[-1] + 1] if places[-1] + 1 < len(periods) else None
-        begin = _begin(incident, kind, periods[places[0] - 1] if places[0] else None, first)
+        following = periods[last + 1 : indexes[-1] + 4]
+        after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
+        begin = _begin(incident, kind, periods[indexes[0] - 1] if indexes[0] else None, first)
         end = _end(incident, periods[last], following, has_role)
         if end and _lacks_demotion(kind, following[0]):
             end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
@@ -166,10 +166,10 @@ def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:
 def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
     """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
     is_possible = after.operation == "stop" and events_of(incident, "unit-failed")
-    if not is_possible or (asked_us := _requested_us(incident, after, last)) is None:
+    if not is_possible or (request_us := _requested_us(incident, after, last)) is None:
         return None
-    since_us = max(last.begin_us or 0, asked_us - (_interval_us(incident, last, None) or ONE_MOMENT))
-    return kill_of_unit(incident, last.resource, last.node, since_us, asked_us - 1)
+    since_us = max(last.begin_us or 0, request_us - (_interval_us(incident, last, None) or ONE_MOMENT))
+    return kill_of_unit(incident, last.resource, last.node, since_us, request_us - 1)
 
 
 def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
@@ -179,21 +179,21 @@ def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
 
 
 def _last_known_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
-    """Return until when a resource surely ran, by what ended its last good period."""
+    """Return until when a resource certainly ran, judging by what ended its last healthy period."""
     if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
         return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
     if after.operation == "monitor":
         return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
     if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
-        asked_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
-        return _last_monitored_us(incident, last, asked_us)  # it may have failed because the service was dead
+        request_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
+        return _last_monitored_us(incident, last, request_us)  # it may have failed because the service was dead
     if recorded := _recorded_time(incident, after):
         return recorded.earliest_us
     return _requested_us(incident, after, last) or after.begin_us
 
 
 def _last_monitored_us(incident: Incident, running: ResourcePeriod, unreported_us: int | None) -> int | None:
-    """Return until when a resource surely ran of which no failure was reported up to a time."""
+    """Return until when a resource certainly ran, given that no failure was reported up to `unreported_us`."""
     interval_us = _interval_us(incident, running, None)
     delay_us = interval_us + MONITOR_RUN if interval_us else 0
     return last_of(running.begin_us, unreported_us and unreported_us - delay_us)
@@ -209,19 +209,19 @@ def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourceP
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
     time_us = failed.begin_us or 0
     results = _results(incident, failed.resource).get(failed.node, [])
-    place = bisect_left(results, time_us, key=time_or_end)
-    own = results[place] if place < len(results) and results[place].operation == "monitor" else None
-    before = next((results[each] for each in range(place - 1, -1, -1) if results[each].status != CANCELLED), None)
+    index = bisect_left(results, time_us, key=time_or_end)
+    monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
+    before = next((results[each] for each in range(index - 1, -1, -1) if results[each].status != CANCELLED), None)
     known_us = last_of(
         last.begin_us, before.time_us if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED) else None
     )
-    interval_us = _interval_us(incident, failed, own)
+    interval_us = _interval_us(incident, failed, monitor)
     is_first_run = (_requested_us(incident, failed, None) or 0) > (known_us or 0) or (
-        place and results[place - 1].status == CANCELLED
+        index and results[index - 1].status == CANCELLED
     )
     if interval_us is None or is_first_run:
         return known_us
-    return last_of(known_us, time_us - interval_us - MONITOR_RUN - _timeout_us(incident, failed, own))
+    return last_of(known_us, time_us - interval_us - MONITOR_RUN - _timeout_us(incident, failed, monitor))
 
 
 def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
@@ -246,29 +246,29 @@ def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePe
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
     time_us = period.begin_us or 0
     since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before and before.is_exact else 0)
-    place = bisect_right(requests, time_us, key=time_or_end)
-    return requests[place - 1].time_us if place and (requests[place - 1].time_us or 0) >= since_us else None
+    index = bisect_right(requests, time_us, key=time_or_end)
+    return requests[index - 1].time_us if index and (requests[index - 1].time_us or 0) >= since_us else None
 
 
 def done_us(incident: Incident, period: ResourcePeriod) -> int | None:
-    """Return by when a stop was done.  Without the node's own log it counts from its request, and the DC's next step proves it."""
+    """Return by when a stop had finished.  If only its request is logged, that is the time of the DC's next step."""
     if recorded := _recorded_time(incident, period):
         return recorded.latest_us
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
-    place = bisect_left(requests, period.begin_us or 0, key=time_or_end)
-    if not any(Source(each.file, each.line) == period.source for each in requests[place : place + 3]):
+    index = bisect_left(requests, period.begin_us or 0, key=time_or_end)
+    if not any(Source(each.file, each.line) == period.source for each in requests[index : index + 3]):
         return period.begin_us
     after_us = (period.begin_us or 0) + 1
     steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
     later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
-    return first_of(*(events[place].time_us for events, place in later if place < len(events))) or period.begin_us
+    return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
 
 
 def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return when the last start in a time was requested, if no result follows it in that time."""
+    """Return when the last start in a period was requested, if the period has no result for it."""
     lines_of_starts = _lines_of_starts(incident, resource)
-    place = bisect_right(lines_of_starts, end_us, key=time_or_end)
-    last = lines_of_starts[place - 1] if place else None
+    index = bisect_right(lines_of_starts, end_us, key=time_or_end)
+    last = lines_of_starts[index - 1] if index else None
     return last.time_us if last and last.kind in _REQUESTS and time_or_end(last) >= begin_us else None
 
 
@@ -283,19 +283,19 @@ def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
 def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[ResourcePeriod, Bounds]]:
     """Return the starts that failed as their unit was killed while it ran, each with the time within which it ran."""
     found = []
-    places = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
-    for periods in places.values():
+    by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
+    for periods in by_node.values():
         for before, period in zip([None, *periods], periods, strict=False):
             is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
-            asked_us = _requested_us(incident, period, before) if is_failed_start else None
-            if asked_us and (kill := kill_of_unit(incident, resource, period.node, asked_us, period.begin_us or 0)):
-                found.append((period, within(asked_us, kill.time_us)))
+            request_us = _requested_us(incident, period, before) if is_failed_start else None
+            if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us or 0)):
+                found.append((period, within(request_us, kill.time_us)))
     found.sort(key=lambda start: start[0].begin_us or 0)
     return TimeIndex(found, lambda start: (start[1].latest_us or 0, start[1].latest_us or 0))
 
 
 def _without_monitor(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
-    """Return the end of a run that maintenance mode outlasted: nothing shows that the resource ran once its monitor stopped."""
+    """Widen the end of a run that reaches into maintenance mode: without monitors, nothing proves that it ran."""
     until_us = (end.earliest_us or 0) if end else END_OF_TIME
     for span in cluster_maintenance(incident):
         is_begun = (span.begin.earliest_us or END_OF_TIME) < until_us

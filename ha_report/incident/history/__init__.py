@@ -1,1 +1,1 @@
-"""The one history of an incident: the state of each resource and node over time, which every output reads."""
+"""The history of an incident: the state of each resource and node over time.  All outputs are based on it."""

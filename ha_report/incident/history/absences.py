@@ -41,20 +41,20 @@ class Onset(Enum):
     CUT_OFF = "cut off"  # it kept running, on the smaller side of a split
     PANIC = "panic"
     WATCHDOG = "watchdog"
-    ABRUPT = "abrupt"  # its own log ends without a word
+    ABRUPT = "abrupt"  # its own log ends without a shutdown or an error
     LOST = "lost"  # other nodes lost it, and nothing shows whether it kept running
     LEFT = "left"  # it sent a leave message, and no line shows a clean shutdown
     UNKNOWN = "unknown"  # only a status, a fencing or its next start shows that it was away
 
 
-_OF_ENDING = {
+_ONSET_BY_SHUTDOWN = {
     ShutdownKind.REQUEST: Onset.REQUEST,
     ShutdownKind.FENCING: Onset.FENCED,
     ShutdownKind.WATCHDOG: Onset.WATCHDOG,
     ShutdownKind.PANIC: Onset.PANIC,
     ShutdownKind.ABRUPT: Onset.ABRUPT,
 }
-_OF_STATE = {
+_ONSET_BY_STATE = {
     Membership.SHUT_DOWN: Onset.REQUEST,
     Membership.LEFT: Onset.LEFT,
     Membership.CUT_OFF: Onset.CUT_OFF,
@@ -62,17 +62,17 @@ _OF_STATE = {
 }
 _WENT_DOWN = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 _BEFORE_ABSENCE = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
-_STARTS_OF_LAYER = ("Corosync Cluster ", "Starting heartbeat")
+_LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
 
 
 class Absence(NamedTuple):
-    """A time in which a node was no member of the cluster, with all that happened to it meanwhile."""
+    """A period in which a node was not a member, with everything that happened to it meanwhile."""
 
     node: str
     onset: Onset
     begin: Bounds  # when it went down, left, or lost contact
     end: Bounds | None  # when it was a member again; None: it is away when the files end
-    halt: Bounds  # when whatever still ran on it stopped; the latest time is None if it may have run on
+    halt: Bounds  # when its resources stopped; the upper bound is None if they may have kept running
     periods: tuple[NodePeriod, ...]
     departure: Departure | None = None  # what other nodes reported
     last_sign: Event | None = None  # its last line before it went down
@@ -82,7 +82,7 @@ class Absence(NamedTuple):
 
     @property
     def noticed_us(self) -> int | None:
-        """When the cluster, or a status, first had it as away."""
+        """When the cluster or a status first showed it as absent."""
         return self.periods[0].begin_us
 
     @property
@@ -107,8 +107,8 @@ def absences(incident: Incident) -> tuple[Absence, ...]:
 @per_incident
 def absences_of(incident: Incident, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
-    runs = list(_runs(incident, node))
-    spans = list(_spans(runs))
+    runs = list(_away_periods(incident, node))
+    spans = list(_end_times(runs))
     departures = _by_episode(spans, _departures(incident).get(node, []), lambda each: each.time_us)
     requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda each: each.time_us)
     fenced = _by_episode(spans, _fencings(incident).get(node, []), lambda each: each.end_us)
@@ -125,18 +125,19 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
 
 def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | None:
     """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed."""
-    own = absences_of(incident, node) if node else []
-    place = bisect_right(own, time_us, key=_end_us)
+    node_absences = absences_of(incident, node) if node else []
+    index = bisect_right(node_absences, time_us, key=_end_us)
     if (
-        place < len(own)
-        and (first_of(own[place].begin.earliest_us, own[place].noticed_us) or 0) - CLOCK_SKEW <= time_us
+        index < len(node_absences)
+        and (first_of(node_absences[index].begin.earliest_us, node_absences[index].noticed_us) or 0) - CLOCK_SKEW
+        <= time_us
     ):
-        return own[place]
+        return node_absences[index]
     return None
 
 
 def is_view_of_minority(incident: Incident, absence: Absence) -> bool:
-    """Say whether most nodes were lost together, and nothing shows them down: those that report it may be cut off."""
+    """Say whether most nodes were lost at once with no proof that they were down, so the reporters may be cut off."""
     if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(incident):
         return False
     nodes = [node for node in history_of(incident).nodes if node not in remote_nodes(incident)]
@@ -148,25 +149,25 @@ def _end_us(absence: Absence) -> int:
     return absence.end.latest_us or END_OF_TIME if absence.end else END_OF_TIME
 
 
-class _Run(NamedTuple):
+class _AwayPeriods(NamedTuple):
     before: NodePeriod | None
     periods: tuple[NodePeriod, ...]
     after: NodePeriod | None
 
 
-def _runs(incident: Incident, node: str) -> Iterator[_Run]:
-    """Yield the periods between two times as a member, from the first that shows the node away."""
+def _away_periods(incident: Incident, node: str) -> Iterator[_AwayPeriods]:
+    """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
     periods = history_of(incident).nodes.get(node, ())
-    places = range(len(periods))
-    for is_there, group in groupby(places, key=lambda place: _is_there(incident, periods[place])):
+    indexes = range(len(periods))
+    for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
         run = list(group)
-        first = None if is_there else next((place for place in run if _begins_absence(incident, periods, place)), None)
+        first = None if is_member else next((index for index in run if _begins_absence(incident, periods, index)), None)
         if first is not None:
             after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
-            yield _Run(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
+            yield _AwayPeriods(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
 
 
-def _is_there(incident: Incident, period: NodePeriod) -> bool:
+def _is_member(incident: Incident, period: NodePeriod) -> bool:
     """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
@@ -174,13 +175,13 @@ def _is_there(incident: Incident, period: NodePeriod) -> bool:
     return not any(period.node in partition.cut_off for partition in during)
 
 
-def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], place: int) -> bool:
-    period = periods[place]
+def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
+    period = periods[index]
     if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
-        return place > 0 and periods[place - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
+        return index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
     if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
-        return place == len(periods) - 1 and not _is_shown_online(incident, period.node)
-    if period.state == Membership.BOOTED and place == 0:  # the logs begin with a boot
+        return index == len(periods) - 1 and not _is_shown_online(incident, period.node)
+    if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
         return all(later.state != Membership.ONLINE for later in periods)
     return period.state not in _BEFORE_ABSENCE
 
@@ -189,8 +190,8 @@ def _is_shown_online(incident: Incident, node: str) -> bool:
     return any(row.name == node and "(online)" in (row.state or "") for row in incident.nodes)
 
 
-def _spans(runs: Sequence[_Run]) -> Iterator[int]:
-    """Yield when each absence ended: all that happened to the node since the one before belongs to it, or to none."""
+def _end_times(runs: Sequence[_AwayPeriods]) -> Iterator[int]:
+    """Yield when each absence ended; these times divide the node's events among its absences."""
     return ((run.after.begin_us if run.after else None) or END_OF_TIME for run in runs)
 
 
@@ -202,21 +203,21 @@ def _by_episode(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row]
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
-    """Return an absence with its fencings; those that had ended before it began were about a member."""
+    """Add its fencings to an absence, ignoring those that ended before it began."""
     since_us = (absence.noticed_us or 0) - FENCING_PENDING
-    own = tuple(
+    related = tuple(
         each
         for each in attempts
         if each.end_us >= since_us and (each.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
     )
-    answered = {each.request for each in attempts if each not in own}
+    answered = {each.request for each in attempts if each not in related}
     asked = (each for each in requests if each not in answered and each.last_us >= since_us)
     return absence._replace(
-        fencings=own, request=next((each.request for each in own if each.request), None) or next(asked, None)
+        fencings=related, request=next((each.request for each in related if each.request), None) or next(asked, None)
     )
 
 
-def _completed(incident: Incident, absence: Absence, run: _Run) -> Absence:
+def _completed(incident: Incident, absence: Absence, run: _AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
     until_us = first_of(restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _end_time(run))
     absence = absence._replace(last_sign=last_line(incident, absence.node, until_us or END_OF_TIME - 1))
@@ -225,7 +226,7 @@ def _completed(incident: Incident, absence: Absence, run: _Run) -> Absence:
     return absence._replace(begin=begin, halt=_halt(absence, begin))
 
 
-def _end_time(run: _Run) -> int | None:
+def _end_time(run: _AwayPeriods) -> int | None:
     return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
 
 
@@ -241,15 +242,15 @@ def _alive_us(absence: Absence) -> int | None:
     return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
 
 
-def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
+def _onset(incident: Incident, absence: Absence, run: _AwayPeriods) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
-    if _has_quit_on_late_news(incident, absence, run) or _has_lost_corosync(incident, absence):
+    if _exited_on_late_fencing_notice(incident, absence, run) or _has_lost_corosync(incident, absence):
         return Onset.LEFT
     if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
         decision = absence.request and absence.request.decision
-        was_sound = decision and decision.reason and "remote connection" not in decision.reason
-        return Onset.FENCED if was_sound else Onset.UNKNOWN
+        was_healthy = decision and decision.reason and "remote connection" not in decision.reason
+        return Onset.FENCED if was_healthy else Onset.UNKNOWN
     if first.state == Membership.FENCED:
         was_up = run.before is not None and (run.before.state != Membership.UNCLEAN or run.before.is_exact)
         # A status lists a fencing without its reason: the node may have been down long before.
@@ -260,11 +261,11 @@ def _onset(incident: Incident, absence: Absence, run: _Run) -> Onset:
             else Onset.UNKNOWN
         )
     if first.state in (Membership.BOOTED, Membership.STARTING):
-        return _OF_ENDING.get(ending, Onset.UNKNOWN)
+        return _ONSET_BY_SHUTDOWN.get(ending, Onset.UNKNOWN)
     if first.state != Membership.LOST or departure is None:
-        return _OF_STATE.get(first.state, Onset.UNKNOWN)
+        return _ONSET_BY_STATE.get(first.state, Onset.UNKNOWN)
     if ending in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG, ShutdownKind.REQUEST):
-        return _OF_ENDING[ending]
+        return _ONSET_BY_SHUTDOWN[ending]
     if panic_of(incident, absence.node, departure.time_us, departure.time_us):
         return Onset.PANIC
     return Onset.ABRUPT if _has_fallen_silent(incident, absence, departure) else Onset.LOST
@@ -277,12 +278,12 @@ def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
     return any(line in stops_under_pacemaker(incident) for line in absence.departure.proof)
 
 
-def _has_quit_on_late_news(incident: Incident, absence: Absence, run: _Run) -> bool:
+def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: _AwayPeriods) -> bool:
     """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
     time_us = absence.noticed_us or 0
-    is_told = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
+    was_notified = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
     has_restarted = logged_by(incident, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
-    if run.before and is_told and has_restarted:
+    if run.before and was_notified and has_restarted:
         return True
     has_just_joined = run.before is not None and time_us - (run.before.begin_us or 0) <= ONE_MOMENT
     results = logged_about(incident, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
@@ -293,16 +294,20 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     """Say whether the node's own log is there, and ends before the others noticed anything."""
     last = last_own_line(incident, absence.node, departure.time_us)
     is_shared = last is not None and any(report.file == last.file for report in departure.reports)
-    has_log = last is not None and not (is_shared and _restart_us(absence) is None)  # that of a node cut off ends, too
+    has_log = last is not None and not (
+        is_shared and _restart_us(absence) is None
+    )  # a central log also loses an isolated node
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
-    has_last_words = logged_by(incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
+    has_exit_messages = logged_by(
+        incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited"
+    )
     slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCK_SKEW  # a closed connection shows at once
-    return has_log and not has_last_words and (_alive_us(absence) or 0) <= silent_us + slack_us
+    return has_log and not has_exit_messages and (_alive_us(absence) or 0) <= silent_us + slack_us
 
 
-def _begin(incident: Incident, absence: Absence, run: _Run) -> Bounds:
+def _begin(incident: Incident, absence: Absence, run: _AwayPeriods) -> Bounds:
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
         done_us = absence.fenced.end_us if absence.fenced else None
@@ -355,7 +360,7 @@ def _halt(absence: Absence, begin: Bounds) -> Bounds:
     )
 
 
-def _end(incident: Incident, absence: Absence, run: _Run) -> Bounds | None:
+def _end(incident: Incident, absence: Absence, run: _AwayPeriods) -> Bounds | None:
     last, after = absence.periods[-1], run.after
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
@@ -363,8 +368,8 @@ def _end(incident: Incident, absence: Absence, run: _Run) -> Bounds | None:
     if not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, after.begin_us)
     joins = times_as_member(incident, absence.node)
-    place = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
-    back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[place : place + 1]), None)
+    index = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
+    back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - (after.begin_us or 0)) > LOSS_REPORTED:
         return at(after.begin_us)
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it can be its own DC first
@@ -389,5 +394,7 @@ def _splits(incident: Incident) -> TimeIndex[Partition]:
 def _layer_starts(incident: Incident) -> set[Source]:
     starts = events_of(incident, "stack-started")
     return {
-        Source(event.file, event.line) for event in starts if any(words in event.text for words in _STARTS_OF_LAYER)
+        Source(event.file, event.line)
+        for event in starts
+        if any(words in event.text for words in _LAYER_START_MESSAGES)
     }

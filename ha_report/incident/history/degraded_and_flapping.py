@@ -21,8 +21,8 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import FLAPPING
 from ha_report.times import SECOND
 
-_FEWEST = 3  # failures in a row that are flapping
-_MISSED = 3  # it has ended after this many of its intervals without a failure
+_MIN_FAILURES = 3  # in a row, to count as flapping
+_QUIET_INTERVALS = 3  # flapping has ended after this many average intervals without a failure
 
 
 class Degraded(NamedTuple):
@@ -49,12 +49,14 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
         running = len(whereabouts(incident, name).running)
         if running and is_user_service(incident, name) and history_of(incident).unwanted_now(name) is None:
             clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
-            most = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
+            clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
             wanted = running + len(list(_missing_on(incident, name)))
-            wanted = min(wanted, int(most[:9])) if most and most.isdecimal() else wanted
-            shown = clone.id if clone else next((row.parent for row in states_of(incident, name) if row.parent), name)
-            if running < min(wanted, found[shown].running if shown in found else wanted):
-                found[shown] = Degraded(shown, running, wanted)
+            wanted = min(wanted, int(clone_max[:9])) if clone_max and clone_max.isdecimal() else wanted
+            clone_name = (
+                clone.id if clone else next((row.parent for row in states_of(incident, name) if row.parent), name)
+            )
+            if running < min(wanted, found[clone_name].running if clone_name in found else wanted):
+                found[clone_name] = Degraded(clone_name, running, wanted)
     return tuple(found.values())
 
 
@@ -74,12 +76,12 @@ def _missing_on(incident: Incident, name: str) -> Iterator[str]:
 
 def _may_run_everywhere(incident: Incident, name: str) -> bool:
     """Say whether a clone is meant for all nodes: by its configuration, else by a status that lists a stopped instance."""
-    holders = parents_of(incident, name)
-    if not holders:
+    parents = parents_of(incident, name)
+    if not parents:
         rows = states_of(incident, name)
         is_bundled = any(node.name in {row.node for row in rows} for node in incident.nodes if "guest" in node.roles)
         return not is_bundled and any(not row.runs for row in rows)
-    if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
+    if parents[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
         return False
     names = name_and_parent_names(incident, name)
     return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
@@ -104,8 +106,8 @@ def _flapping(incident: Incident, name: str) -> Flapping | None:
     while first > 0 and times[first] - times[first - 1] <= FLAPPING:
         first -= 1
     run = times[first:]
-    if len(run) < _FEWEST or run[-1] - run[0] < _FEWEST * SECOND:  # instances of a clone can fail together
+    if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together
         return None
     every_us = (run[-1] - run[0]) // (len(run) - 1)
-    is_over = (incident.window_us[1] or 0) - run[-1] > _MISSED * every_us
+    is_over = (incident.window_us[1] or 0) - run[-1] > _QUIET_INTERVALS * every_us
     return None if is_over else Flapping(name, len(run), every_us, run[0])

@@ -26,21 +26,21 @@ class _Change(NamedTuple):
 
 
 def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
-    """Return when each resource was disabled or removed, in order; the latest configuration decides what lasts."""
+    """Return when each resource was disabled or removed, in order; the latest configuration decides the final state."""
     starts = [
         _Change(result.time_us, result.resource, None, result.source, is_start=True)
         for result in results
         if result.operation == "start" and result.time_us is not None
     ]
     names = {result.resource for result in results if result.state != State.UNKNOWN}
-    changes = [*_logged(incident), *_shown(incident, names), *starts]
+    changes = [*_changes_in_logs(incident), *_changes_in_statuses(incident, names), *starts]
     spans: dict[str, list[Span]] = defaultdict(list)
     for change in sorted(changes, key=lambda change: change.time_us):
         _apply(spans[change.resource], change)
     for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
         if not spans[name] and resource_of(incident, name) is not None and is_disabled(incident, name):
             spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
-    return {name: of_resource for name, of_resource in spans.items() if of_resource}
+    return {name: resource_spans for name, resource_spans in spans.items() if resource_spans}
 
 
 def _apply(spans: list[Span], change: _Change) -> None:
@@ -57,13 +57,15 @@ def _apply(spans: list[Span], change: _Change) -> None:
         )
 
 
-def _logged(incident: Incident) -> Iterator[_Change]:
+def _changes_in_logs(incident: Incident) -> Iterator[_Change]:
     """Yield the changes of the configuration that the logs show."""
     events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
     for event in distinct_events(events):
         if event.time_us is not None and event.resource:
             is_stop = (event.value or "").lower() == "stopped"
-            what = REMOVED if event.kind == "resource-deleted" else DISABLED if is_stop else None
+            what = DISABLED if is_stop else None
+            if event.kind == "resource-deleted":
+                what = REMOVED
             source, names = Source(event.file, event.line), primitives_in(incident, event.resource)
             if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
                 names += _added_with(incident).get(event.resource, ())
@@ -85,16 +87,16 @@ def _added_with(incident: Incident) -> dict[str | None, list[str]]:
     return members
 
 
-def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
-    """Yield what the statuses show; only a scheduler input after another of its DC shows when something changed."""
+def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Change]:
+    """Yield the changes that statuses show; only consecutive scheduler inputs of one DC date a change exactly."""
     known, lost = set(names), vanished(incident)
     inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
-    prompt = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
+    exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
     for status in statuses(incident):
         shown = shown_resources(status)
         known |= shown.keys()
         time_us = END_OF_TIME if status.time_us is None else status.time_us
-        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.file in prompt)
+        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.file in exactly_dated)
         for name, instances in shown.items():
             if all(instance.orphaned for instance in instances):
                 yield change._replace(resource=name, what=REMOVED)
@@ -108,9 +110,9 @@ def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
 
 @per_incident
 def vanished(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
-    """Return the resources that nobody deleted, but that an older version of the configuration lacks, which is in use.
+    """Return the resources that disappeared because the cluster went back to an older configuration.
 
-    Each has the last version with it, and that in use.  Any change, a deletion too, raises the epoch (Pacemaker Explained).
+    Each maps to the last revision that had it, and the current one.  A deletion would have raised the epoch.
     """
     whole = [
         (status, revision)

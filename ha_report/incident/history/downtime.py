@@ -1,4 +1,4 @@
-"""When each resource ran nowhere, why, and whether that was meant."""
+"""Finds when each resource ran on no node, why, and whether that was intended."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -21,7 +21,7 @@ DOWN, UNSURE = "down", "unsure"
 
 
 class Downtime(NamedTuple):
-    """A time that a resource ran nowhere."""
+    """A period in which a resource ran on no node."""
 
     resource: str
     begin_us: int
@@ -45,11 +45,11 @@ class Downtime(NamedTuple):
 @per_incident
 def downtime(incident: Incident) -> tuple[Downtime, ...]:
     """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
-    many = multi_node_resources(incident)
+    cloned = multi_node_resources(incident)
     found = [
         gap
         for name, gaps in _gaps(incident).items()
-        if name not in many
+        if name not in cloned
         for gap in gaps
         if gap.ran_before
         and gap.begin_us != gap.end_us
@@ -59,7 +59,7 @@ def downtime(incident: Incident) -> tuple[Downtime, ...]:
 
 
 def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
-    """Return the downtime that began in a time."""
+    """Return the downtime that began between two times."""
     return _ends_and_begins(incident)[1].touching(begin_us, end_us)
 
 
@@ -83,12 +83,12 @@ def gaps_of(incident: Incident, resource: str) -> list[Downtime]:
 
 
 def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
-    """Return the gaps of a service, also those that a log in whole seconds gives no length."""
+    """Return the downtime of a service, including gaps of zero length in logs with whole seconds."""
     return _gaps(incident).get(resource, [])
 
 
 def is_history(incident: Incident, resource: str, time_us: int) -> bool:
-    """Say whether what a resource did at a time is not why it is stopped now.
+    """Say whether later events make what happened to a resource at `time_us` irrelevant to its being stopped now.
 
     It was deleted since, or it ran again and then stopped for another reason than a failure.
     """
@@ -110,17 +110,17 @@ def _gaps(incident: Incident) -> dict[str, list[Downtime]]:
     return {
         name: [
             part
-            for gap in _of_resource(incident, name)
-            for part in _parts(incident, gap, history.unwanted.get(name, ()))
+            for gap in _gaps_between_runs(incident, name)
+            for part in _split_by_intent(incident, gap, history.unwanted.get(name, ()))
         ]
         for name in history.periods
         if is_user_service(incident, name)
     }
 
 
-def _of_resource(incident: Incident, name: str) -> Iterator[Downtime]:
+def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
     stays = run_intervals_of(incident, name)
-    first = _first_sign(incident, name, stays[0].begin_us if stays else END_OF_TIME)
+    first = _first_sign_of_outage(incident, name, stays[0].begin_us if stays else END_OF_TIME)
     if first is not None:
         yield from _gap(incident, first, stays[0] if stays else None, ran_before=False)
     latest: RunInterval | None = None  # the stay so far that ends last
@@ -138,19 +138,21 @@ def _is_later(stay: RunInterval, after: ResourcePeriod) -> bool:
     return stay.begin_us > (after.begin_us or 0) or (stay.begin_us == after.begin_us and is_stop_and_start)
 
 
-def _first_sign(incident: Incident, name: str, before_us: int) -> ResourcePeriod | None:
+def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> ResourcePeriod | None:
     """Return the failure or stop that shows a resource down before its first known stay: the logs may begin after its start."""
     signs = [
         period
         for periods in history_of(incident).periods[name].values()
         for period in periods
-        if period.is_exact and (period.begin_us or 0) < before_us and _is_sign(period, will_run=before_us < END_OF_TIME)
+        if period.is_exact
+        and (period.begin_us or 0) < before_us
+        and _shows_outage(period, will_run=before_us < END_OF_TIME)
     ]
     return min(signs, key=lambda period: period.begin_us or 0, default=None)
 
 
-def _is_sign(period: ResourcePeriod, *, will_run: bool) -> bool:
-    """A resource that runs later was not yet meant to run when a probe of it failed."""
+def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
+    """Say whether a period shows the resource down.  Before its first run, only a failed start or a stop does."""
     if period.cause == PeriodCause.FAILURE:
         return period.operation == "start" or not will_run
     return period.operation == "stop" and period.state == State.STOPPED
@@ -159,23 +161,25 @@ def _is_sign(period: ResourcePeriod, *, will_run: bool) -> bool:
 def _gap(
     incident: Incident, first: ResourcePeriod, stay: RunInterval | None, *, ran_before: bool
 ) -> Iterator[Downtime]:
-    """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have run on."""
+    """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have kept running."""
     name, begin_us = first.resource, first.begin_us or 0
     if stay is None:
         is_down = is_down_now(incident, name)
         if is_down is not False:
             yield Downtime(name, begin_us, None, None, DOWN if is_down else UNSURE, first.cause, ran_before)
         return
-    has_run_on = first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
-    if stay.first.is_exact and not (has_run_on and stay.first.operation == "monitor"):
+    has_kept_running = (
+        first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
+    )
+    if stay.first.is_exact and not (has_kept_running and stay.first.operation == "monitor"):
         kind = DOWN if is_witnessed(incident, name, begin_us, stay.begin_us) else UNSURE
         yield Downtime(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
 
 
-def _parts(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Iterator[Downtime]:
+def _split_by_intent(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Iterator[Downtime]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
-    The moment that it takes to start a resource that was enabled again belongs to the stop on request, unless a start failed.
+    The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
     """
     begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
     for span in unwanted:
@@ -204,6 +208,6 @@ def _parts(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Itera
 
 @per_incident
 def _failed_starts(incident: Incident, name: str) -> TimeIndex[ResourcePeriod]:
-    periods = (period for of_node in history_of(incident).periods[name].values() for period in of_node)
+    periods = (period for node_periods in history_of(incident).periods[name].values() for period in node_periods)
     failed = (period for period in periods if period.cause == PeriodCause.FAILURE and period.operation == "start")
     return TimeIndex(failed, lambda period: (period.begin_us or 0, period.begin_us or 0))

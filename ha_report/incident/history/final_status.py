@@ -1,4 +1,4 @@
-"""The nodes and resources when the files end: the last status with what the history knows beyond it, and who is down."""
+"""Lists the nodes and resources at the end of the files: the last status, updated with later events from the logs."""
 
 from collections.abc import Iterator, Mapping
 from itertools import combinations
@@ -23,9 +23,9 @@ _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 
 def last_status(incident: Incident) -> ClusterStatus | None:
-    """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one.
+    """Return the status to start from: the last output of crm_mon that lists nodes, else the last of any kind.
 
-    Of the sides of a split cluster, it is the one with quorum.
+    If the cluster is split, the side with quorum is preferred.
     """
     shown = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
     printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
@@ -47,7 +47,7 @@ def listed_nodes(incident: Incident) -> list[NodeState]:
     status, history = last_status(incident), history_of(incident)
     if status is not None and status.snapshot.nodes:
         return [_updated(incident, node, status) for node in status.snapshot.nodes]
-    watched = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
+    ping_hosts = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
     logged = [
         NodeState(name, "offline" if periods[-1].state in AWAY else "online", ("DC",) * (name == incident.cluster.dc))
         for name, periods in sorted(history.nodes.items())
@@ -55,7 +55,7 @@ def listed_nodes(incident: Incident) -> list[NodeState]:
     ]
     configured = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
     unseen = [node for node in configured if node.name not in {seen.name for seen in logged}]
-    return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in watched)]
+    return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in ping_hosts)]
 
 
 def _updated(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
@@ -83,7 +83,7 @@ def listed_resources(incident: Incident, agents: Mapping[str, str]) -> list[Reso
     updated = {name: list(_rows(incident, name, known, since_us)) for name, known in rows.items()}
     if updated == rows and later <= {base_name(instance.id) for instance in shown}:
         return shown or configured  # in the order of the status
-    return [row for of_resource in updated.values() for row in of_resource]
+    return [row for resource_rows in updated.values() for row in resource_rows]
 
 
 def _rows(incident: Incident, name: str, known: list[ResourceState], since_us: int) -> Iterator[ResourceState]:
@@ -171,7 +171,7 @@ def _outage(incident: Incident, name: str) -> NodeOutage:
 
 
 def _logged_members(incident: Incident) -> int:
-    """Return the size of the last membership that a node logged which is still up; 0 if there is none."""
+    """Return the size of the last membership logged by a node that is still up; 0 if there is none."""
     for event in reversed(events_of(incident, "membership", "node-state")):
         if event.kind == "node-state" and event.value in ("lost", "dead"):
             break  # it is older than the loss

@@ -1,4 +1,4 @@
-"""Where a resource runs and whether a node is up when the files end: known, known not, or unknown."""
+"""Says where a resource runs and whether a node is up at the end of the files; each answer can be "unknown"."""
 
 from bisect import bisect_left
 from itertools import takewhile
@@ -67,13 +67,15 @@ def is_down_now(incident: Incident, resource: str) -> bool | None:
 
     A node that is away, and on which the resource was never seen, does not count as a place where it may run.
     """
-    places = whereabouts(incident, resource)
-    if places.runs:
+    location = whereabouts(incident, resource)
+    if location.runs:
         return False
-    if places.possibly or not places.every_node_known:
+    if location.possibly or not location.every_node_known:
         return None
     return (
-        True if all(absence_of(incident, node) and not is_node_up(incident, node) for node in places.unknown) else None
+        True
+        if all(absence_of(incident, node) and not is_node_up(incident, node) for node in location.unknown)
+        else None
     )
 
 
@@ -125,8 +127,8 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
 def state_before(incident: Incident, node: str, time_us: int) -> Membership | None:
     """Return the state of a node just before a time; None if the files begin later."""
     periods = history_of(incident).nodes.get(node, ())
-    place = bisect_left(periods, time_us, key=lambda period: period.begin_us or 0)
-    return periods[place - 1].state if place and periods[place - 1].begin_us else None
+    index = bisect_left(periods, time_us, key=lambda period: period.begin_us or 0)
+    return periods[index - 1].state if index and periods[index - 1].begin_us else None
 
 
 def has_stopped_cluster(incident: Incident, node: str) -> bool:
@@ -142,8 +144,8 @@ def absence_of(incident: Incident, node: str) -> list[NodePeriod]:
 
 def cluster_nodes(incident: Incident) -> list[str]:
     """Return the nodes that can run resources: not the hosts that Heartbeat pings."""
-    watched = {node.name for node in incident.nodes if "ping" in node.roles}
-    return [name for name in known_nodes(incident) if name not in watched]
+    ping_hosts = {node.name for node in incident.nodes if "ping" in node.roles}
+    return [name for name in known_nodes(incident) if name not in ping_hosts]
 
 
 def lists_nodes(incident: Incident) -> bool:

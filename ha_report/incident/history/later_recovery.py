@@ -1,4 +1,4 @@
-"""Whether a message that proves no outage by itself is past: the cluster recovered after it, or was still being set up."""
+"""Decides whether an error message is obsolete, because the cluster recovered after it or was still being set up."""
 
 from typing import NamedTuple
 
@@ -26,9 +26,9 @@ class _Recoveries(NamedTuple):
 def cluster_recovered_after(
     incident: Incident, source: Source, time_us: int | None, resource: str | None = None
 ) -> bool:
-    """Say whether the cluster worked on after a line.
+    """Say whether the cluster kept working after a line.
 
-    It started or promoted the line's resource (without one, any), ended a transition minutes later, or shows nothing down.
+    It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
     """
     last, name = _recoveries(incident), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
@@ -44,7 +44,7 @@ def has_worked(incident: Incident) -> bool:
 
 
 def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
-    """Say whether the cluster worked on after the first line that a finding quotes."""
+    """Say whether the cluster kept working after the first line that a finding quotes."""
     time_us = None if finding.time is None else microseconds(finding.time)
     return any(
         cluster_recovered_after(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1]
@@ -75,10 +75,14 @@ def is_about_unnamed_dc(event: Event) -> bool:
 
 @per_incident
 def _recoveries(incident: Incident) -> _Recoveries:
-    well = [event.time_us - TRANSITION_ANSWERS for event in events_of(incident, "transition-ended") if event.time_us]
+    healthy_times = [
+        event.time_us - TRANSITION_ANSWERS for event in events_of(incident, "transition-ended") if event.time_us
+    ]
     if not has_outage(incident):
-        well += [snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us]
-    last = _Recoveries({}, {}, max(well, default=0))
+        healthy_times += [
+            snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us
+        ]
+    last = _Recoveries({}, {}, max(healthy_times, default=0))
     for event in events_of(incident, "operation-result", "action-requested"):
         is_done = event.kind == "operation-result"
         if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_done):

@@ -1,4 +1,4 @@
-"""Which times the log of each node covers, and the order of its lines where its clock was wrong after a boot.
+"""Finds the periods that each node's log covers, and corrects times that were logged with a wrong clock after a boot.
 
 A machine can boot with a clock that is hours off, until NTP steps it.  The order of the lines is still right.
 """
@@ -39,10 +39,10 @@ class LogTimes:
         return (event.time_us, True) if corrected is None else (corrected, False)
 
     def covered_until(self, node: str, time_us: int) -> int | None:
-        """Return how far the node's own log goes on from a time; None if none has that time."""
+        """Return until when the node's own log continues from `time_us`; None if no log covers that time."""
         spans = self._spans.get(node, [])
-        place = bisect_right(spans, time_us, key=lambda span: span[0])
-        return spans[place - 1][1] if place and time_us <= spans[place - 1][1] else None
+        index = bisect_right(spans, time_us, key=lambda span: span[0])
+        return spans[index - 1][1] if index and time_us <= spans[index - 1][1] else None
 
     def spans_of(self, node: str) -> list[tuple[int, int]]:
         """Return in order the times that the node's own log covers."""
@@ -75,11 +75,11 @@ def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
         file = files.get(path)
         begin = file.first_time_us if file is not None and file.node == node else None  # a central log has several
         found[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: joined(of_node, LOG_LINES_APART) for node, of_node in found.items()}
+    return {node: joined(node_spans, LOG_LINES_APART) for node, node_spans in found.items()}
 
 
 def joined(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
-    """Return spans of time in order, those that overlap or are at most `slack_us` apart as one."""
+    """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
     found: list[tuple[int, int]] = []
     for begin, end in sorted(spans):
         if found and begin <= found[-1][1] + slack_us:
@@ -94,31 +94,35 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
     if not events_of(incident, _BOOT):
         return
     for departure in departures(incident):
-        yield from (((event.file, event.line), time_us) for event, time_us in _before_return(incident, departure))
+        yield from (
+            ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(incident, departure)
+        )
     kinds = (*OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed")
     for events in grouped(
         between(events_of(incident, *kinds), 0, END_OF_TIME - 1), attrgetter("file", "writer")
     ).values():
         if any(earlier.line > later.line for earlier, later in pairwise(events)):
             in_order = sorted(distinct_events(events), key=lambda event: event.line)
-            yield from (((event.file, event.line), time_us) for event, time_us in _of_log(incident, in_order))
+            yield from (
+                ((event.file, event.line), time_us) for event, time_us in _corrections_in_log(incident, in_order)
+            )
 
 
-def _before_return(incident: Incident, departure: Departure) -> Iterator[tuple[Event, int]]:
+def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iterator[tuple[Event, int]]:
     """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
 
-    That shows in the time at which both logged the same membership.  It takes a restart: the sides of a split count
-    their memberships on their own.
+    The offset comes from a membership that both sides logged.  This needs a restart of the node, as the sides of a
+    split number their memberships independently.
     """
     node, back_us = departure.node, departure.back_us or 0
     if not logged_by(incident, node, departure.time_us, back_us, _BOOT):
         return
     seen = logged_by(incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership")
     rings = {event.value: _time(event) for event in seen if event.value and "Members[" not in event.text}
-    own = logged_by(
+    node_memberships = logged_by(
         incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
     )
-    if join := next((event for event in own if event.value in rings), None):
+    if join := next((event for event in node_memberships if event.value in rings), None):
         offset_us = rings[join.value or ""] - _time(join)
         offset_us += 0 if _time(join) % SECOND else SECOND  # rounded up: no result is to precede its cause
         later = logged_by(incident, node, back_us, back_us + offset_us, *OF_CONTROLLER)
@@ -126,14 +130,14 @@ def _before_return(incident: Incident, departure: Departure) -> Iterator[tuple[E
             yield event, min([_time(event) + offset_us, *map(_time, later[:1])])
 
 
-def _of_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
+def _corrections_in_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
     """Yield the events of one log that have a wrong time; `events` are in the order of their lines."""
     boot: int | None = None
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
         step_us = _time(before) - _time(event)
         if step_us > LOG_LINES_APART and event.kind == _BOOT:
-            yield from _behind(incident, before, events[number:])
+            yield from _corrections_for_slow_clock(incident, before, events[number:])
         elif step_us > LOG_LINES_APART and boot is not None and _is_same_run(events[boot:number], event):
             earliest = _time(events[boot - 1]) if boot else 0
             yield from ((early, max(_time(early) - step_us - 1, earliest)) for early in events[boot:number])
@@ -147,10 +151,12 @@ def _is_same_run(since_boot: Sequence[Event], event: Event) -> bool:
     return any(earlier.pid == event.pid and earlier.kind in OF_CONTROLLER for earlier in since_boot)
 
 
-def _behind(incident: Incident, before: Event, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
-    """Yield the events after a boot whose clock was behind, from when the other nodes saw the node again."""
-    backs = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
-    back_us = next((time_us for time_us in backs if time_us is not None and time_us > _time(before)), None)
+def _corrections_for_slow_clock(
+    incident: Incident, before: Event, events: Sequence[Event]
+) -> Iterator[tuple[Event, int]]:
+    """Yield the events after a boot with a slow clock, shifted to when the other nodes saw the node again."""
+    return_times = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
+    back_us = next((time_us for time_us in return_times if time_us is not None and time_us > _time(before)), None)
     end = next((number for number, event in enumerate(events) if _time(event) >= _time(before)), None)
     if back_us is None and end is None:
         return  # an older log was appended

@@ -16,17 +16,17 @@ from ha_report.incident.tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 
 
 class SwitchObservation(NamedTuple):
-    """What a line or a status shows of a switch."""
+    """The value of an on/off setting, according to a log line or a status."""
 
     is_on: bool
-    time: Bounds  # when it was switched; a status shows only by when
+    time: Bounds  # when it was switched; a status gives only an upper bound
     source: Source | None
     is_change: bool = False  # it shows that the switch was the other way before
     how: str | None = None
 
 
 class TimeOn(NamedTuple):
-    """A time in which a switch was on."""
+    """A period in which a setting was on."""
 
     begin: Bounds
     end: Bounds | None
@@ -35,18 +35,18 @@ class TimeOn(NamedTuple):
 
 
 def seen(time_us: int | None, source: Source | None, *, is_on: bool, how: str | None = None) -> SwitchObservation:
-    """Return what a status shows."""
+    """Return the observation of a setting in a status."""
     return SwitchObservation(is_on, Bounds(None, time_us), source, how=how)
 
 
 def of_change(change: Change, *, is_on: bool) -> SwitchObservation:
-    """Return what a change of the configuration shows."""
+    """Return the observation of a setting in a change of the configuration."""
     time = at(change.time_us) if change.since_us is None else within(change.since_us, change.time_us)
     return SwitchObservation(is_on, time, next(iter(change.sources), None), is_change=True)
 
 
 def times_on(readings: Iterable[SwitchObservation]) -> list[TimeOn]:
-    """Return when a switch was on.  A status just after a change can be older than it."""
+    """Return when a setting was on.  A status taken just after a change may not reflect it yet, and is ignored."""
     found: list[TimeOn] = []
     last: SwitchObservation | None = None
     for reading in sorted(
@@ -94,7 +94,7 @@ def changes_of_setting(incident: Incident, *names: str) -> dict[str, list[Change
 
 
 def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:
-    """Yield what changes show of a switch that is on with one of the values of `on`."""
+    """Yield an observation for each change; the setting is on if its value is in `on`."""
     for change in changes:
         was_on, is_on = (
             (value or "").lower() in on for value in (change.before, None if change.effect == DELETED else change.after)
@@ -125,5 +125,5 @@ def was_in_maintenance(incident: Incident, time_us: int) -> bool:
 def has_left_running(incident: Incident, shutdown: NodePeriod) -> bool:
     """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
     time_us = shutdown.begin_us or 0
-    said = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
-    return bool(said) or was_in_maintenance(incident, time_us)
+    reports = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
+    return bool(reports) or was_in_maintenance(incident, time_us)

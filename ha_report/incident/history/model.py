@@ -81,7 +81,7 @@ class Membership(Enum):
     FENCED = "fenced"
     BOOTED = "booted"  # the machine is up, and its cluster has not started
     OFFLINE = "offline"  # a status shows it so, and no line shows why
-    UNKNOWN = "unknown"  # the nodes whose logs showed it were down for a time
+    UNKNOWN = "unknown"  # it has no log, and the nodes that could have observed it were down
 
 
 AWAY = frozenset(Membership) - {Membership.ONLINE, Membership.STARTING, Membership.PENDING, Membership.UNKNOWN}
@@ -113,5 +113,5 @@ class Span(NamedTuple):
         return self.end_us == END_OF_TIME
 
     def covers(self, begin_us: int, end_us: int) -> bool:
-        """Say whether it held for all of a time."""
+        """Say whether it lasted throughout a period."""
         return self.begin_us <= begin_us and end_us <= self.end_us

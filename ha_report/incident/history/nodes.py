@@ -43,7 +43,14 @@ from ha_report.incident.tolerances import (
     STATUS_AGE,
 )
 
-_THERE = ("member", "active", "up", "online", "standby", "maintenance")  # as peers and the scheduler report a member
+_ONLINE_WORDS = (
+    "member",
+    "active",
+    "up",
+    "online",
+    "standby",
+    "maintenance",
+)  # as peers and the scheduler report a member
 _AFTER_DEPARTURE = {
     "shutdown": Membership.SHUT_DOWN,
     "cut off": Membership.CUT_OFF,
@@ -51,15 +58,15 @@ _AFTER_DEPARTURE = {
     "lost": Membership.LOST,
     "left": Membership.LEFT,
 }
-_ON_EACH_NODE = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
-_UNWATCHED = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
+_NODE_DAEMONS = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
+_ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 _MODES = ("standby", "maintenance")
-# How much a sighting proves, in the order in which those of one instant count.
-_LOGGED, _BACK, _JOINED, _MEMBER, _WRITES, _SHOWN, _OWN_OUTPUT = range(7)
+# The kinds of evidence for a node's state (`witness`), in the order in which simultaneous ones are applied.
+_LOGGED, _BACK, _JOINED, _MEMBER, _WRITES_LOG, _IN_STATUS, _OWN_OUTPUT = range(7)
 
 
 class _Sighting(NamedTuple):
-    """What shows the state of a node at one moment."""
+    """An observation of a node's state at one moment."""
 
     order_us: int
     witness: int
@@ -79,12 +86,12 @@ def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeri
 
 
 def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
-    """Return what shows the state of the cluster's nodes: not of nodes without a name, nor of hosts that Heartbeat pings."""
-    found = [*_by_itself(incident, times), *_by_others(incident), *_by_statuses(incident, times)]
-    found += _by_death_of_corosync(incident)
-    found += _by_any_line(incident, {sighting.node for sighting in found})
+    """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
+    found = [*_from_own_logs(incident, times), *_from_peer_logs(incident), *_from_statuses(incident, times)]
+    found += _from_corosync_deaths(incident)
+    found += _from_any_line(incident, {sighting.node for sighting in found})
     known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
-    found += (each for each in _by_fencing(incident, times) if each.node in known)  # a target may be no node
+    found += (each for each in _from_fencing(incident, times) if each.node in known)  # a target may be no node
     found += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
@@ -120,7 +127,7 @@ class _Recorder:
         if not periods or state != periods[-1].state:
             self._begin(sighting._replace(state=state))
             if state == Membership.STARTING and len(periods) > 1:
-                self._forget_unwatched(sighting)
+                self._mark_unobserved_unknown(sighting)
         self._last_seen[sighting.node] = sighting.time_us
 
     def _begin(self, sighting: _Sighting) -> None:
@@ -141,7 +148,7 @@ class _Recorder:
         source = Source(sighting.source.file, sighting.source.line) if sighting.source else None
         periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, source))
 
-    def _forget_unwatched(self, start: _Sighting) -> None:
+    def _mark_unobserved_unknown(self, start: _Sighting) -> None:
         """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
         others = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
         logged = {node for node in others if self._times.covers(node, start.order_us)}
@@ -157,33 +164,35 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
     if before is None or before.state is sighting.state:
         return sighting.state
     old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
-    if sighting.witness == _SHOWN:
+    if sighting.witness == _IN_STATUS:
         # The scheduler counts a node as online before crm_mon does.
         is_joining = (
             old == Membership.ONLINE and before.source is not None and bool(SCHEDULER_INPUT.search(before.source.file))
         )
-        stays = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_explained_by(old, new)
-    elif sighting.witness == _WRITES:
+        is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_explained_by(old, new)
+    elif sighting.witness == _WRITES_LOG:
         has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LAST_LINES
         is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LAST_LINES
-        stays = is_exiting or (not (has_stopped and _is_own(before, sighting)) and old not in _UNWATCHED)
+        is_unchanged = is_exiting or (
+            not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
+        )
     elif sighting.witness == _OWN_OUTPUT:
-        stays = old not in AWAY
+        is_unchanged = old not in AWAY
     elif sighting.witness in (_JOINED, _MEMBER):
         is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
         is_reported = sighting.witness == _JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
         has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
-        stays = old in AWAY - _UNWATCHED and not has_joined
+        is_unchanged = old in AWAY - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
         is_again = new == Membership.LOST and age_us > LAST_LINES  # it was back, though no line shows that
-        stays = (_is_explained_by(old, new) and not is_again) or (
+        is_unchanged = (_is_explained_by(old, new) and not is_again) or (
             sighting.witness == _BACK and old == Membership.STARTING
         )
-    return old if stays else new
+    return old if is_unchanged else new
 
 
-def _is_own(before: NodePeriod, sighting: _Sighting) -> bool:
-    """Say whether the log that goes on is the one that ended: the times of two logs may be in different zones."""
+def _is_same_log(before: NodePeriod, sighting: _Sighting) -> bool:
+    """Say whether both lines are in the same log: the times of two logs may be in different zones."""
     return before.source is not None and sighting.source is not None and before.source.file == sighting.source.file
 
 
@@ -198,12 +207,12 @@ def _is_explained_by(old: Membership, new: Membership) -> bool:
     return old == Membership.FENCED and new in (Membership.LOST, Membership.SHUT_DOWN)
 
 
-def _of_event(event: Event, node: str, state: Membership, witness: int, time_us: int | None) -> _Sighting:
+def _sighting_from(event: Event, node: str, state: Membership, witness: int, time_us: int | None) -> _Sighting:
     return _Sighting(time_us or 0, witness, time_us, node, state, event)
 
 
-def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
-    """Yield what the log of each node shows of it; lines without a time count as the oldest."""
+def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
+    """Yield the states that each node's own log shows; lines without a time count as the oldest."""
     states = {
         "stack-started": (Membership.STARTING, _LOGGED),
         "stack-stopped": (Membership.SHUT_DOWN, _LOGGED),
@@ -213,67 +222,72 @@ def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     }
     for event in events_of(incident, *states, *OF_CONTROLLER):
         if event.writer:
-            state, witness = states.get(event.kind, (Membership.ONLINE, _WRITES))
-            yield _of_event(event, event.writer, state, witness, times.time_of(event)[0])
+            state, witness = states.get(event.kind, (Membership.ONLINE, _WRITES_LOG))
+            yield _sighting_from(event, event.writer, state, witness, times.time_of(event)[0])
     latest = {event.writer: event for event in events_of(incident, "membership", "stack-started")}
     for node, event in latest.items():
         if node and event.kind == "membership":  # where there is only corosync's log
-            yield _of_event(event, node, Membership.ONLINE, _MEMBER, event.time_us)
+            yield _sighting_from(event, node, Membership.ONLINE, _MEMBER, event.time_us)
     for file in incident.inputs:
         if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident):  # it never runs one
-            yield _Sighting(END_OF_TIME, _SHOWN, None, file.node, Membership.OFFLINE, Source(file.path, 1))
+            yield _Sighting(END_OF_TIME, _IN_STATUS, None, file.node, Membership.OFFLINE, Source(file.path, 1))
     for view in separate_memberships(incident) or ():
         yield _Sighting(END_OF_TIME, _OWN_OUTPUT, None, view.node, Membership.CUT_OFF, view.seen.source)
 
 
-def _by_death_of_corosync(incident: Incident) -> Iterator[_Sighting]:
-    """Yield that a node is no member without its corosync, where no other node reports the loss."""
+def _from_corosync_deaths(incident: Incident) -> Iterator[_Sighting]:
+    """Yield a node as offline when its corosync died, if no other node reports the loss."""
     for death in ends_of_corosync(incident):
         time_us = death.time_us or 0
         states = logged_about(incident, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
         if death.writer and not any(each.value in GONE for each in states):
-            yield _of_event(death, death.writer, Membership.OFFLINE, _LOGGED, time_us)
+            yield _sighting_from(death, death.writer, Membership.OFFLINE, _LOGGED, time_us)
 
 
-def _by_others(incident: Incident) -> Iterator[_Sighting]:
+def _from_peer_logs(incident: Incident) -> Iterator[_Sighting]:
     gone = departures_of_absent(incident)
     gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
     for event in events_of(incident, "node-state", "online-status"):
-        if event.node and event.value in _THERE and (event.node, event.time_us) not in gone_again:
+        if event.node and event.value in _ONLINE_WORDS and (event.node, event.time_us) not in gone_again:
             has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
-            yield _of_event(event, event.node, Membership.ONLINE, _JOINED if has_joined else _MEMBER, event.time_us)
+            yield _sighting_from(
+                event, event.node, Membership.ONLINE, _JOINED if has_joined else _MEMBER, event.time_us
+            )
         elif event.node and event.time_us is None and event.value in ("lost", "dead"):
-            yield _of_event(event, event.node, Membership.LOST, _LOGGED, None)
+            yield _sighting_from(event, event.node, Membership.LOST, _LOGGED, None)
     for left in gone:
-        yield _of_event(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
+        yield _sighting_from(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
         if left.back_us is not None and (left.node, left.back_us) not in gone_again:
             yield _Sighting(left.back_us, _BACK, left.back_us, left.node, Membership.ONLINE, None)
 
 
-def _by_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
+def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-unclean"):
         if event.node and event.time_us is not None:
-            alone = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
-            is_one_view = any(each.writer == event.writer for each in alone) or _has_not_met(incident, event)
+            no_quorum = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
+            is_one_view = any(each.writer == event.writer for each in no_quorum) or _has_not_met(incident, event)
             if is_one_view and times.covers(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
-            yield _of_event(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
+            yield _sighting_from(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
         since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
         is_back = fencing.only_listed and logged_by(incident, fencing.node, since_us, fencing.end_us, "stack-started")
         if fencing.done and not is_back:
-            yield _of_event(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
+            yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
 
 
 def _has_not_met(incident: Incident, event: Event) -> bool:
     """Say whether the writer of a line has not seen the node that it names since it started."""
-    own = written_by(incident, event.writer or "", ("node-state", "stack-started"))
-    earlier = (own[place] for place in reversed(range(bisect_right(own, event.time_us or 0, key=time_or_end))))
+    writer_events = written_by(incident, event.writer or "", ("node-state", "stack-started"))
+    earlier = (
+        writer_events[index]
+        for index in reversed(range(bisect_right(writer_events, event.time_us or 0, key=time_or_end)))
+    )
     last = next((each for each in earlier if each.kind == "stack-started" or each.node == event.node), None)
     return last is not None and last.kind == "stack-started"
 
 
-def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
+def _from_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for status in statuses(incident):
         members = {node for node, text in status.node_states.items() if text.startswith(MEMBER)}
         cut_off = _cut_off_among(incident, members, status.order_us)
@@ -285,7 +299,7 @@ def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
             is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
             is_joining = state != Membership.ONLINE and is_early and times.covers(node, status.order_us)
             if state and not is_joining:
-                yield _Sighting(status.order_us, _SHOWN, status.time_us, node, state, status.source)
+                yield _Sighting(status.order_us, _IN_STATUS, status.time_us, node, state, status.source)
 
 
 def _is_connecting(status: ClusterStatus, node: str) -> bool:
@@ -314,16 +328,16 @@ def _membership_of(text: str) -> Membership | None:
     )
 
 
-def _by_any_line(incident: Incident, seen: set[str]) -> Iterator[_Sighting]:
-    """Yield that the nodes of which nothing else is known are online: their daemons wrote, or they ran an operation."""
+def _from_any_line(incident: Incident, seen: set[str]) -> Iterator[_Sighting]:
+    """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
     for event in (each for each in incident.event_rows if each.writer not in seen or each.node not in seen):
         for node in (
-            event.writer if event.program in _ON_EACH_NODE else None,
+            event.writer if event.program in _NODE_DAEMONS else None,
             event.node if event.kind in ("operation-result", "action-confirmed") else None,
         ):
             if node and node not in seen:
                 seen.add(node)
-                yield _of_event(event, node, Membership.ONLINE, _WRITES, None)
+                yield _sighting_from(event, node, Membership.ONLINE, _WRITES_LOG, None)
 
 
 def modes(incident: Incident) -> dict[str, list[Span]]:

@@ -52,7 +52,7 @@ from ha_report.incident.tolerances import (
 )
 
 # What a new state of a node means for the resources that ran on it.
-_AFTER_NODE = {
+_RESOURCE_STATE_BY_NODE_STATE = {
     Membership.SHUT_DOWN: (State.STOPPED, PeriodCause.REQUEST),
     Membership.LEFT: (State.STOPPED, None),
     Membership.FENCED: (State.STOPPED, PeriodCause.LOST_NODE),
@@ -100,18 +100,18 @@ def history_of(incident: Incident) -> History:
 def _only_recorded(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
     """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
     recorded = {
-        (each.resource, each.node, each.time_us): each
+        (observation.resource, observation.node, observation.time_us): observation
         for status in statuses(incident)
-        for each in recorded_on_lost_nodes(status)
-        if not times.covers(each.node, each.time_us or 0)
+        for observation in recorded_on_lost_nodes(status)
+        if not times.covers(observation.node, observation.time_us or 0)
     }
     known = grouped(results if recorded else (), lambda result: (result.resource, result.node))
-    latest = {place: max(each.time_us or 0 for each in own) for place, own in known.items()}
+    latest = {key: max(observation.time_us or 0 for observation in key_results) for key, key_results in known.items()}
     return [
-        each
-        for each in recorded.values()
-        if latest.get((each.resource, each.node), 0)
-        < (recorded_operation_times(incident)[each.source].earliest_us or 0) - CLOCK_SKEW
+        observation
+        for observation in recorded.values()
+        if latest.get((observation.resource, observation.node), 0)
+        < (recorded_operation_times(incident)[observation.source].earliest_us or 0) - CLOCK_SKEW
     ]
 
 
@@ -191,10 +191,10 @@ class _Recorder:
             result = result._replace(state=before.state)  # the last monitor of the old role can end after a promotion
         self._observe(result)
         if result.state in RUNS and result.resource not in self._clones:
-            self._doubt_others(result)
+            self._mark_other_nodes_unknown(result)
 
-    def _doubt_others(self, result: Observation) -> None:
-        """End what ran on nodes whose log is missing: the cluster most likely stopped it there first."""
+    def _mark_other_nodes_unknown(self, result: Observation) -> None:
+        """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
         time_us = result.time_us or 0
         for node, periods in self.periods[result.resource].items():
             is_older = periods[-1].state in RUNS and (periods[-1].confirmed_us or 0) < time_us
@@ -203,8 +203,8 @@ class _Recorder:
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:
-        if period.state in _AFTER_NODE:
-            state, cause = _AFTER_NODE[period.state]
+        if period.state in _RESOURCE_STATE_BY_NODE_STATE:
+            state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
             if is_orderly and self._active[period.node] and has_left_running(self._incident, period):
                 state, cause = State.POSSIBLY_RUNNING, None
@@ -232,7 +232,7 @@ class _Recorder:
         for name, instances in shown.items():
             observations = list(status_observations(status, name, instances))
             for observation in observations:
-                self._add_shown(status, observation)
+                self._add_status_observation(status, observation)
             if self._last(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
                 del self.periods[name][ANY_NODE]
                 self._active[ANY_NODE].pop(name, None)
@@ -240,15 +240,17 @@ class _Recorder:
             self._end_unlisted(status, node, shown)
 
     def _end_unlisted(self, status: ClusterStatus, node: str, shown: Container[str]) -> None:
-        """End what ran on a node and a status does not list there: it lists all that it knows to be active."""
+        """End the periods of resources that a status no longer lists on a node; it lists all that are active."""
         for name in list(self._active[node]):
             unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
             if node not in status.blind_to and name not in shown:
-                self._add_shown(status, unknown)
+                self._add_status_observation(status, unknown)
             elif node in status.blind_to and self.periods[name][node][-1].state in RUNS:
-                self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE))
+                self._add_status_observation(
+                    status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
+                )
 
-    def _add_shown(self, status: ClusterStatus, observation: Observation) -> None:
+    def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
         membership = self._membership.get(observation.node)
         if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
@@ -282,8 +284,8 @@ class _Recorder:
             return True
         if before.source is not None and before.source.file in self._status_files:
             has_later_record = with_recorded_begin(status, observation, (before.begin_us or 0) + ROUNDING).is_exact
-            is_of_another = before.source.file != status.snapshot.file
-            return is_of_another and status.time_us - (before.begin_us or 0) <= STATUS_AGE and not has_later_record
+            is_from_other_file = before.source.file != status.snapshot.file
+            return is_from_other_file and status.time_us - (before.begin_us or 0) <= STATUS_AGE and not has_later_record
         if status.time_us - (before.begin_us or 0) <= STATUS_AGE:
             return True
         is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING

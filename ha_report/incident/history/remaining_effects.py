@@ -1,4 +1,4 @@
-"""What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
+"""Finds what remains of a failure at the end of the files: whether it is over, and whether the cluster still records it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -30,8 +30,8 @@ _LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BO
 
 def may_still_run(incident: Incident, failure: Failure) -> bool:
     """Say whether nothing has settled the state of a resource on a node since it failed there."""
-    places = whereabouts(incident, failure.resource)
-    return failure.node not in (*places.running, *places.stopped)
+    location = whereabouts(incident, failure.resource)
+    return failure.node not in (*location.running, *location.stopped)
 
 
 def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
@@ -67,7 +67,7 @@ def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None,
 
 @per_incident
 def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
-    """Return the time of the last status in XML, and what it has as failed on a node; people shorten a status in text."""
+    """Return the time of the last XML status and its failed resources on a node; a text status may be an excerpt."""
     status = next((each for each in reversed(statuses(incident)) if each.snapshot.format == "crm_mon-xml"), None)
     is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
     if status is None or status.time_us is None or not is_whole:
@@ -79,7 +79,7 @@ def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[
 
 
 def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | None:
-    """Return by when failures were over: their resource runs, has started on each of their nodes, and they are forgotten."""
+    """Return when failures were over: they are cleaned up, and their resource has started again on each node."""
     starts = [
         next_start(incident, failure.resource, failure.node, microseconds(last))
         if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)
@@ -98,9 +98,9 @@ def _flapping(incident: Incident) -> frozenset[str]:
 
 
 def membership_after(incident: Incident, node: str | None, time_us: int | None) -> NodePeriod | None:
-    """Return the membership in which a node ends, if it began after a time or a later status shows it.
+    """Return a node's final period as a member, if that began after `time_us` or a later status confirms it.
 
-    It counts only in a whole cluster: a node that cannot reach the others is a member of its own, without quorum.
+    None unless the cluster is whole: an isolated node is a member, too, of its own partition.
     """
     members, status = members_of(incident), last_status(incident)
     has_quorum = status is not None and status.snapshot.cluster.quorum is True
@@ -133,7 +133,7 @@ class Outside(NamedTuple):
 
     boot: Boot | None  # None: it is older than the logs
     disabled: tuple[UnitFile, ...]  # the units that keep the cluster from starting at boot
-    is_known: bool  # whether the units are enabled
+    is_known: bool  # whether the files show if the units are enabled
     is_refused: bool  # sbd does not start until the node's slot is cleared
 
 
@@ -143,8 +143,8 @@ def outside_cluster(incident: Incident, node: str) -> Outside | None:
     boot = next(reversed(boots_by_node(incident).get(node, ())), None)
     if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
         return None
-    own = written_by(incident, node, ("stack-started", "stack-stopped", *OF_CONTROLLER))
-    if any(event.program != "corosync" for event in between(own, boot.time_us if boot else 0, END_OF_TIME)):
+    node_events = written_by(incident, node, ("stack-started", "stack-stopped", *OF_CONTROLLER))
+    if any(event.program != "corosync" for event in between(node_events, boot.time_us if boot else 0, END_OF_TIME)):
         return None
     corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
     off = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
@@ -180,6 +180,6 @@ def starts_under_way(incident: Incident) -> list[tuple[Event, int]]:
     }
     return [
         (event, status.time_us - event.time_us)
-        for place, event in last.items()
-        if place in pending and event.kind != "operation-result" and event.time_us
+        for key, event in last.items()
+        if key in pending and event.kind != "operation-result" and event.time_us
     ]

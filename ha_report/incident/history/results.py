@@ -1,4 +1,4 @@
-"""What the results of operations show: those in a node's own log, those that the DC confirmed, and recorded failures.
+"""Turns operation results into observations of resource state: from the node's log, the DC's log and failure records.
 
 Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
 """
@@ -39,26 +39,30 @@ _ONLY_AFTER_SUCCESS = {
     "migrate_from": ("monitor",),
     "stop": ("start",),
 }
-_TELLING = frozenset({*AFTER_SUCCESS, "asyncmon"})
+_STATE_REVEALING = frozenset({*AFTER_SUCCESS, "asyncmon"})
 _ENDING = ("stop", "demote", "migrate_to")
 _ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
-_NODE_LOST = "node lost"  # the status of a request whose node went before it answered
+_NODE_LOST = "node lost"  # the status of a request whose node was lost before it answered
 _WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
 
 
 def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
-    own = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
-    logged = _Logged(own)
+    node_results = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
+    logged = _LoggedResults(node_results)
     confirmed = [event for event in _confirmed(incident) if _fills_gap(event, times, logged)]
     return [
-        *(_of_event(event, *times.time_of(event)) for event in (*own, *confirmed)),
-        *(_of_end(times, *ended) for ended in ends_before_monitors(incident, own)),
-        *(_of_record(incident, failed) for failed in incident.failed_operations if _is_news(failed, logged)),
+        *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
+        *(_observation_of_unit_end(times, *ended) for ended in ends_before_monitors(incident, node_results)),
+        *(
+            _observation_of_record(incident, failed)
+            for failed in incident.failed_operations
+            if _adds_information(failed, logged)
+        ),
     ]
 
 
-def _fills_gap(event: Event, times: LogTimes, logged: "_Logged") -> bool:
+def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
     """Say whether the DC's line on an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
@@ -66,12 +70,12 @@ def _fills_gap(event: Event, times: LogTimes, logged: "_Logged") -> bool:
 
 
 def _is_result(result: Event | FailedOperation) -> bool:
-    """Say whether an operation has ended that shows the state of its resource; a notification does not."""
+    """Say whether this is a finished operation that reveals its resource's state; a notification does not."""
     has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
-    return bool(result.resource and result.node) and has_ended and result.operation in _TELLING
+    return bool(result.resource and result.node) and has_ended and result.operation in _STATE_REVEALING
 
 
-def _shown(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
+def _state_after(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause after a result."""
     if operation == "monitor" and rc in _AFTER_MONITOR:
         return *_AFTER_MONITOR[rc], None
@@ -80,22 +84,24 @@ def _shown(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCau
     return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
 
 
-def _of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
+def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
     is_open = event.kind == "action-requested" and event.rc is None
-    state, role, cause = (State.POSSIBLY_RUNNING, None, None) if is_open else _shown(event.operation or "", event.rc)
+    state, role, cause = (
+        (State.POSSIBLY_RUNNING, None, None) if is_open else _state_after(event.operation or "", event.rc)
+    )
     name, source = base_name(event.resource or ""), Source(event.file, event.line)
     operation = None if is_open else event.operation
     return Observation(time_us, name, event.node or "", state, source, operation, role, cause, is_exact, is_logged=True)
 
 
-def _of_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
+def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
     """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
     earlier = monitor._replace(time_us=end_us)
-    return _of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
+    return _observation_of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
 
 
-def _of_record(incident: Incident, failed: FailedOperation) -> Observation:
-    state, role, _ = _shown(failed.operation, failed.rc)
+def _observation_of_record(incident: Incident, failed: FailedOperation) -> Observation:
+    state, role, _ = _state_after(failed.operation, failed.rc)
     return Observation(
         time_us=None if failed.time is None else microseconds(failed.time),
         resource=base_name(failed.resource),
@@ -108,7 +114,7 @@ def _of_record(incident: Incident, failed: FailedOperation) -> Observation:
     )
 
 
-class _Logged:
+class _LoggedResults:
     """The results in the nodes' own logs."""
 
     def __init__(self, results: Sequence[Event]) -> None:
@@ -141,20 +147,20 @@ class _Logged:
         time_us = failed.time and microseconds(failed.time)
         return bool(time_us and any_between(times, time_us, time_us + ROUNDING - 1))
 
-    def _is_near(self, event: Event, call: int | None, reach_us: int) -> bool:
+    def _is_near(self, event: Event, call: int | None, tolerance_us: int) -> bool:
         times, time_us = self._times.get(self._key(event, call), []), event.time_us or 0
-        return any_between(times, time_us - reach_us, time_us + reach_us)
+        return any_between(times, time_us - tolerance_us, time_us + tolerance_us)
 
     @staticmethod
     def _key(event: Event, call: int | None) -> tuple[object, ...]:
         return base_name(event.resource or ""), event.node, event.operation, call
 
 
-def _is_news(failed: FailedOperation, logged: _Logged) -> bool:
-    """Say whether a failure adds to the node's own log; without call and time it may be an old one that the scheduler repeats."""
+def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
+    """Say whether a failure is missing from the node's own log; without call and time it may be an old one."""
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
         return False
-    if logged.has_in_second_of(failed):  # the log has it to the fraction, and so in the right order
+    if logged.has_in_second_of(failed):  # the log's time is more precise
         return False
     is_dated = failed.time is not None and failed.call is not None
     return is_dated or (base_name(failed.resource), failed.node) not in logged.places
@@ -164,16 +170,16 @@ def _confirmed(incident: Incident) -> Iterator[Event]:
     """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
     pending: dict[tuple[str | None, str, str | None], Event] = {}
     for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_ENDS_OF_WAITING)):
-        place = event.writer, base_name(event.resource or ""), event.node
+        action = event.writer, base_name(event.resource or ""), event.node
         if event.kind == "action-requested":
-            before = None if event.operation == "notify" else pending.pop(place, None)
+            before = None if event.operation == "notify" else pending.pop(action, None)
             if before is not None and event.operation in _ONLY_AFTER_SUCCESS.get(before.operation or "", ()):
                 yield _succeeded(before, event)
             if event.operation in AFTER_SUCCESS and event.operation != "monitor":
-                pending[place] = event
+                pending[action] = event
         elif event.kind == "action-confirmed":
-            if place in pending and pending[place].operation == event.operation:
-                del pending[place]
+            if action in pending and pending[action].operation == event.operation:
+                del pending[action]
             yield event
         elif event.kind != "node-state" or event.value in ("lost", "dead"):
             ended = [pending.pop(key) for key in list(pending) if _ends(event, key)]
@@ -185,9 +191,9 @@ def _confirmed(incident: Incident) -> Iterator[Event]:
     yield from (request for request in pending.values() if request.operation not in _ENDING)  # it may be under way
 
 
-def _ends(event: Event, place: tuple[str | None, str, str | None]) -> bool:
+def _ends(event: Event, action: tuple[str | None, str, str | None]) -> bool:
     """Say whether the DC no longer waits for an action after `event`."""
-    writer, resource, node = place
+    writer, resource, node = action
     if event.kind == "transition-ended":
         return writer == event.writer
     return event.node in (node, None) and base_name(event.resource or resource) == resource

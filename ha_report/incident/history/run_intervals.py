@@ -1,4 +1,4 @@
-"""Where each resource ran and when, when it ran nowhere, and when it ran on two nodes at once."""
+"""Finds where and when each resource ran, when it moved, and when it ran on two nodes at once."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
@@ -18,14 +18,14 @@ from ha_report.times import utc
 
 
 class RunInterval(NamedTuple):
-    """A time that a resource spent on a node in one role."""
+    """An interval in which a resource ran on one node in one role."""
 
     resource: str
     node: str
     role: str  # "Started", "Promoted", "Unpromoted"
     begin_us: int
     end_us: int | None  # None: it still ran there when the files end
-    source: Source  # the line that shows its begin
+    source: Source  # the line that shows its start
     first: ResourcePeriod
     after: ResourcePeriod | None  # the period that ended it
 
@@ -48,28 +48,28 @@ class RunInterval(NamedTuple):
 @per_incident
 def placement(incident: Incident) -> tuple[RunInterval, ...]:
     """Return where resources ran, in order of time."""
-    stays = (stay for of_resource in _stays(incident).values() for stay in of_resource)
+    stays = (stay for resource_intervals in _intervals_by_resource(incident).values() for stay in resource_intervals)
     return tuple(sorted(stays, key=lambda stay: (stay.begin_us, stay.resource, stay.node)))
 
 
 def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
     """Return where a resource ran, in order of time."""
-    return _stays(incident).get(resource, [])
+    return _intervals_by_resource(incident).get(resource, [])
 
 
 @per_incident
-def _stays(incident: Incident) -> dict[str, list[RunInterval]]:
+def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
     return {
         name: sorted(
-            (stay for node, periods in places.items() if node != ANY_NODE for stay in _on_node(periods)),
+            (stay for node, periods in by_node.items() if node != ANY_NODE for stay in _on_node(periods)),
             key=lambda stay: stay.begin_us,
         )
-        for name, places in history_of(incident).periods.items()
+        for name, by_node in history_of(incident).periods.items()
     }
 
 
 def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
-    """Yield the stays on one node; a failure does not end a stay, but the stop after it does."""
+    """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
         first, after = run[0], following[0] if following else None
@@ -94,7 +94,7 @@ def _starts(incident: Incident, resource: str, node: str | None) -> list[Resourc
 
 
 def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
-    """Return the stays before and after each move of a resource; a clone does not move."""
+    """Return the intervals before and after each move of a resource; a clone does not move."""
     stays = [] if resource in multi_node_resources(incident) else run_intervals_of(incident, resource)
     return [
         (before, after)
@@ -105,38 +105,42 @@ def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInter
 
 @per_incident
 def doubles(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
-    """Return pairs of stays of one service on two nodes at once, in order of the later one; clones are left out."""
-    many = multi_node_resources(incident)
-    served = [stays for name, stays in _stays(incident).items() if name not in many and is_user_service(incident, name)]
-    return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_begin_of_double))
+    """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
+    cloned = multi_node_resources(incident)
+    served = [
+        stays
+        for name, stays in _intervals_by_resource(incident).items()
+        if name not in cloned and is_user_service(incident, name)
+    ]
+    return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_overlap_begin_us))
 
 
-def _begin_of_double(pair: tuple[RunInterval, RunInterval]) -> int:
+def _overlap_begin_us(pair: tuple[RunInterval, RunInterval]) -> int:
     return pair[1].begin_us
 
 
 def _overlapping(stays: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInterval]]:
     """Yield the pairs of `stays` in which the second began elsewhere before the first had ended, by exact times."""
-    open_stays: list[RunInterval] = []
+    open_intervals: list[RunInterval] = []
     for stay in stays:
-        open_stays = [earlier for earlier in open_stays if (earlier.end_us or END_OF_TIME) > stay.begin_us]
+        open_intervals = [earlier for earlier in open_intervals if (earlier.end_us or END_OF_TIME) > stay.begin_us]
         if stay.first.is_exact:
-            yield from ((earlier, stay) for earlier in open_stays if earlier.node != stay.node)
+            yield from ((earlier, stay) for earlier in open_intervals if earlier.node != stay.node)
         if stay.after is None or stay.has_exact_end:
-            open_stays.append(stay)
+            open_intervals.append(stay)
 
 
 def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return what ran on both sides of a partition."""
     pairs = doubles(incident)
-    first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_begin_of_double)
-    return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_begin_of_double)]
+    first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_overlap_begin_us)
+    return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
 
 
 def doubtful_periods(incident: Incident) -> Iterator[ResourcePeriod]:
-    """Yield the times after a failed operation in which a resource possibly ran, without those settled at once."""
-    for places in history_of(incident).periods.values():
-        for periods in places.values():
+    """Yield the periods after a failed operation in which a resource possibly ran, except very short ones."""
+    for by_node in history_of(incident).periods.values():
+        for periods in by_node.values():
             for period, after in zip(periods, [*periods[1:], None], strict=True):
                 is_doubt = (
                     period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE and period.is_exact

@@ -44,7 +44,7 @@ class Outage(NamedTuple):
     since_us: int | None
     failed_us: int | None  # its first failure, where the files do not show that it ran before
     cause: PeriodCause | None = None
-    group: str | None = None  # that holds it, and is out of service with it
+    group: str | None = None  # its group, which is out of service with it
 
 
 class Recovery(NamedTuple):
@@ -52,7 +52,7 @@ class Recovery(NamedTuple):
 
     name: str
     longest_us: int
-    is_requested: bool = False  # each of its stops was: a standby, a move, a shutdown
+    is_requested: bool = False  # all its stops were requested: by a standby, a move or a shutdown
 
 
 class ServiceState(NamedTuple):
@@ -63,7 +63,7 @@ class ServiceState(NamedTuple):
     members: Members
     resources: int  # a clone counts as one
     resources_running: int
-    outages: tuple[Outage, ...]  # the gravest first
+    outages: tuple[Outage, ...]  # the most severe first
     disabled: tuple[str, ...]  # resources that target-role keeps stopped
     recoveries: tuple[Recovery, ...]  # the longest first
     hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
@@ -84,9 +84,9 @@ class ServiceState(NamedTuple):
 
 
 def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
-    """Return the state of all services when the files end; fence devices are counted, but are no services.
+    """Return the state of all services when the files end; fence devices are counted, but are not services.
 
-    `as_configured` are no outages.  Only the scheduler's model knows them: outputs call `present_state` of placement/.
+    `as_configured` are resources that are stopped by design.  Outputs get them through `present_state` of placement/.
     """
     history = history_of(incident)
     names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
@@ -127,7 +127,7 @@ def down_resources(incident: Incident) -> frozenset[str]:
         name
         for name in wanted
         if (is_down := is_down_now(incident, name))
-        or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unwatched(incident, name))
+        or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unmonitored(incident, name))
     )
 
 
@@ -147,7 +147,7 @@ def _in_maintenance(incident: Incident) -> tuple[str, ...]:
     return tuple(node.name for node in incident.nodes if (node.state or "").lower().startswith("maintenance"))
 
 
-def _is_unwatched(incident: Incident, name: str) -> bool:
+def _is_unmonitored(incident: Incident, name: str) -> bool:
     """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
     unsure = [period for period in history_of(incident).last(name).values() if period.state in MAY_RUN]
     return bool(unsure) and all(
@@ -156,9 +156,11 @@ def _is_unwatched(incident: Incident, name: str) -> bool:
 
 
 def _was_seen(incident: Incident, name: str) -> bool:
-    """Say whether a resource ran or stopped at some time; that a probe did not find it on one node is no trouble."""
-    places = history_of(incident).periods.get(name, {}).values()
-    return any(period.state in MAY_RUN or period.operation != "monitor" for periods in places for period in periods)
+    """Say whether a resource ever ran or was stopped; a probe that did not find it does not count."""
+    periods_by_node = history_of(incident).periods.get(name, {}).values()
+    return any(
+        period.state in MAY_RUN or period.operation != "monitor" for periods in periods_by_node for period in periods
+    )
 
 
 @per_incident
@@ -170,8 +172,8 @@ def impaired_resources(incident: Incident) -> frozenset[str]:
 def is_fence_device_down(incident: Incident, name: str) -> bool:
     """Return whether a resource is a fence device that should run, and does not."""
     is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
-    is_meant = not (is_user_service(incident, name) or is_connection or history_of(incident).unwanted_now(name))
-    return is_meant and is_down_now(incident, name) is True
+    should_run = not (is_user_service(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+    return should_run and is_down_now(incident, name) is True
 
 
 def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
@@ -180,7 +182,7 @@ def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
 
 
 def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage, ...]:
-    """Return the services in trouble, by the gravity of it, then by time."""
+    """Return the outages, the most severe first, then by time."""
     troubles: dict[Trouble, list[str]] = {
         "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
         "runs twice": _running_twice(incident),
@@ -200,7 +202,7 @@ def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage,
 
 
 def _running_twice(incident: Incident) -> list[str]:
-    """Return the resources that run on several nodes, though the configuration shows that they are no clones."""
+    """Return the resources that run on several nodes, though the configuration shows that they are not clones."""
     names = {base_name(instance.id) for instance in incident.resources} - multi_node_resources(incident)
     return [
         name
@@ -236,7 +238,7 @@ def _promoted_but_failed(incident: Incident) -> list[str]:
 
 
 def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str]) -> Outage:
-    """Return the trouble of a service since it began for the first of its `members`."""
+    """Return the outage of a service, dated by the first of its `members` that was affected."""
     group = group_of(incident, name)
     outage = Outage(name, trouble, None, None, group=group.id if group else None)
     if trouble == "runs twice":
@@ -251,8 +253,8 @@ def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str])
     lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
         return outage._replace(since_us=min(losses), cause=PeriodCause.LOST_NODE)
-    failed = (each for member in members for each in failed_by_resource(incident).get(member, ()))
-    failures = (microseconds(each.time) for each in failed if each.time)
+    failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))
+    failures = (microseconds(operation.time) for operation in failed if operation.time)
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
 
@@ -262,11 +264,11 @@ def _lasts(gap: Downtime) -> bool:
 
 def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
     """Return the services that run again, each with its longest interruption; a group is out while a member is."""
-    out = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
+    still_down = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
     gaps: dict[str, list[Downtime]] = defaultdict(list)
     for gap in downtime(incident):
         group = group_of(incident, gap.resource)
-        if gap.end_us is not None and (group.id if group else gap.resource) not in out:
+        if gap.end_us is not None and (group.id if group else gap.resource) not in still_down:
             gaps[gap.resource].append(gap)
     running = sorted(name for name in gaps if is_down_now(incident, name) is False)
     found = [
@@ -285,7 +287,7 @@ def _recovery(name: str, gaps: list[Downtime]) -> Recovery:
 
 
 def _with_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
-    """Return the names with themselves as members; a group stands for its members if all of them are in `names`."""
+    """Map each name to itself, or a group to its members if all of them are in `names`."""
     wanted = dict.fromkeys(names)
     found: dict[str, list[str]] = {}
     for name in wanted:

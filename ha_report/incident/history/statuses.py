@@ -44,7 +44,7 @@ class ClusterStatus(NamedTuple):
     snapshot: Snapshot
     time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
     node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
-    blind_to: frozenset[str]  # nodes of which it cannot know what they run
+    blind_to: frozenset[str]  # nodes whose resources it cannot see
 
     @property
     def source(self) -> Source:
@@ -53,7 +53,7 @@ class ClusterStatus(NamedTuple):
 
     @property
     def order_us(self) -> int:
-        """Its place among log lines: after those of its second, as its time is in whole seconds."""
+        """Its sort key among log lines: the end of its second, as its time has no fraction."""
         if self.time_us is None:
             return END_OF_TIME
         return self.time_us if self.time_us % SECOND else self.time_us + SECOND - 1
@@ -104,8 +104,8 @@ def _times_of_collection(incident: Incident) -> dict[str, int | None]:
     for cib in incident.snapshots:
         if cib.format == "cib" and cib.time_us is None and (last_us := found.get(cib.file)):
             since_us = max(last_us - ONE_GATHERING, cib.last_operation_us or 0)
-            beside = (each.time_us or 0 for each in outputs.get(_folder(cib.file), ()))
-            found[cib.file] = min([last_us, *(time_us for time_us in beside if time_us >= since_us)])
+            output_times = (each.time_us or 0 for each in outputs.get(_folder(cib.file), ()))
+            found[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
     return found
 
 
@@ -138,41 +138,41 @@ def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Ma
 
 
 def _is_same_instant(logged_us: int, taken_us: int) -> bool:
-    """Say whether two times are of one moment, be it in two zones."""
+    """Say whether two times are the same moment, possibly in different zones."""
     return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
 
 
 def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> ClusterStatus:
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
-    mine = _view_of(snapshot, views)
-    apart = {
+    status_view = _view_of(snapshot, views)
+    other_side = {
         view.node
         for view in views
-        if not states.get(view.node, MEMBER[0]).startswith(MEMBER) and mine and _knows_better(view, mine)
+        if not states.get(view.node, MEMBER[0]).startswith(MEMBER) and status_view and _overrules(view, status_view)
     }
     unsure = {
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
     }
-    shown = {name: state for name, state in states.items() if name not in apart}
-    return ClusterStatus(snapshot, time_us, shown, frozenset(apart | unsure))
+    shown = {name: state for name, state in states.items() if name not in other_side}
+    return ClusterStatus(snapshot, time_us, shown, frozenset(other_side | unsure))
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
     """Return the last view that shows the same members as a status: a node's folder has its status in several forms.
 
-    The quiet output of crm_simulate does not label its list of members, so it is the view of the status beside it.
+    The quiet output of crm_simulate has no list of members, so the status in the same folder is used.
     """
     members, folder = set(View("", snapshot).members), snapshot.file.rpartition("/")[0]
-    beside = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
-    same = [view for view in views if set(view.members) == members] if members else beside
+    in_same_folder = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
+    same = [view for view in views if set(view.members) == members] if members else in_same_folder
     return next((view for view in same if view.snapshot is snapshot), next(iter(same), None))
 
 
-def _knows_better(own: View, other: View) -> bool:
-    """Say whether a node's status of itself outweighs another without it: each is of one side, or neither is later."""
-    own_us, other_us = own.snapshot.time_us, other.snapshot.time_us
-    is_later = own_us is not None and other_us is not None and other_us > own_us
-    return own.is_of_member and own is not other and (own.contradicts(other) or not is_later)
+def _overrules(self_view: View, other: View) -> bool:
+    """Say whether a node's view of itself overrules `other`: they contradict each other, or `other` is not newer."""
+    self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
+    is_later = self_us is not None and other_us is not None and other_us > self_us
+    return self_view.is_of_member and self_view is not other and (self_view.contradicts(other) or not is_later)
 
 
 def shown_resources(status: ClusterStatus) -> dict[str, list[ResourceState]]:
@@ -204,7 +204,12 @@ def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
 
 def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
-    role = "Promoted" if instance.role in PROMOTED else "Unpromoted" if instance.role in UNPROMOTED else "Started"
+    if instance.role in PROMOTED:
+        role = "Promoted"
+    elif instance.role in UNPROMOTED:
+        role = "Unpromoted"
+    else:
+        role = "Started"
     if (node_state or "").startswith("offline") or node_state == "unclean (offline)":
         return State.POSSIBLY_RUNNING, None, PeriodCause.LOST_NODE
     if instance.failed or instance.blocked:

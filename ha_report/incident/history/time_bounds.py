@@ -1,4 +1,4 @@
-"""A time that is known to lie between two others."""
+"""`Bounds`: an uncertain time, given as its earliest and latest possible values."""
 
 from typing import NamedTuple
 
@@ -11,7 +11,7 @@ class Bounds(NamedTuple):
 
     @property
     def time_us(self) -> int | None:
-        """The one time that stands for both, in a list or a picture: by when it had happened, if that is known."""
+        """A single time for lists and charts: the upper bound if it is known, else the lower one."""
         return self.earliest_us if self.latest_us is None else self.latest_us
 
     @property
@@ -24,12 +24,12 @@ UNKNOWN_TIME = Bounds()
 
 
 def at(time_us: int | None) -> Bounds:
-    """Return the bounds of a time that a line gives."""
+    """Return the bounds of an exactly known time."""
     return Bounds(time_us, time_us)
 
 
 def within(earliest_us: int | None, latest_us: int | None) -> Bounds:
-    """Return bounds; clocks and rounding can put the earliest time after the latest, which then counts."""
+    """Return bounds.  If clock skew or rounding puts `earliest_us` after `latest_us`, both become `latest_us`."""
     if earliest_us is not None and latest_us is not None:
         earliest_us = min(earliest_us, latest_us)
     return Bounds(earliest_us, latest_us)

@@ -1,6 +1,6 @@
-"""When a resource may have run without a line in the files.
+"""Finds when a resource may have run unobserved, because the logs that would show it are missing.
 
-A start is in the log of its node and in that of the DC.  A node that is away starts nothing.
+A start is logged on its node and on the DC, so either log is enough.  An absent node starts nothing.
 """
 
 from bisect import bisect_right
@@ -34,22 +34,31 @@ Time = tuple[int, int]
 
 _ONLY_ON_DC = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
 # In these states of the controller its node is the DC, or none is.
-_IN_CHARGE = ("S_ELECTION", "S_INTEGRATION", "S_FINALIZE_JOIN", "S_POLICY_ENGINE", "S_TRANSITION_ENGINE", "S_IDLE")
+_DC_OR_ELECTION_STATES = (
+    "S_ELECTION",
+    "S_INTEGRATION",
+    "S_FINALIZE_JOIN",
+    "S_POLICY_ENGINE",
+    "S_TRANSITION_ENGINE",
+    "S_IDLE",
+)
 _OPERATIONS = ("operation-requested", "operation-started", "operation-result")
 
 
 def is_witnessed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
-    """Say whether the files would show a start of a resource on any node in a time."""
+    """Say whether the files would show any start of a resource in a period."""
     return unwatched_until(incident, resource, begin_us, end_us) is None
 
 
 def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return until when, within a time, a resource may have been started on a node unseen; None if not at all."""
+    """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
-    for node in _at_times_blind(incident):
+    for node in _nodes_with_log_gaps(incident):
         limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
-        for first_us, last_us in _blind_times(incident, node).touching(begin_us, limit_us):
-            is_lost = last_us < limit_us and _away(incident, node).touches(last_us, last_us)  # it needed no way back
+        for first_us, last_us in _log_gaps(incident, node).touching(begin_us, limit_us):
+            is_lost = last_us < limit_us and _absence_spans(incident, node).touches(
+                last_us, last_us
+            )  # so no time was needed to move back
             if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
                 absence = absence_at(incident, node, last_us) if is_lost else None
                 ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
@@ -57,22 +66,22 @@ def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: in
 
 
 def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
-    """Return in order when, within a time, a resource that ran on a node may have been stopped and started unseen."""
-    splits = _apart_without_log(incident, node).touching(begin_us, end_us)
-    apart = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
-    if not apart and node not in _at_times_blind(incident):
+    """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
+    splits = _cut_off_without_log(incident, node).touching(begin_us, end_us)
+    cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
+    if not cut_off and node not in _nodes_with_log_gaps(incident):
         return []
     cib = _last_cib(incident)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
         end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
-    blind = joined([*_blind_times(incident, node).touching(begin_us, end_us), *apart])
-    times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in blind)
+    gaps = joined([*_log_gaps(incident, node).touching(begin_us, end_us), *cut_off])
+    times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [time for time in times if time[1] - time[0] > ROUND_TRIP]
 
 
 def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return until when, within a time between two known runs, a resource may have run; None if not at all.
+    """Return until when a resource may have run between two known runs; None if it certainly did not.
 
     It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
     """
@@ -90,8 +99,8 @@ def _stops_of_unseen(incident: Incident, resource: str) -> TimeIndex[ResourcePer
     """Return the periods that began with a stop on a node where the resource was not known to run."""
     stops = (
         period
-        for own in history_of(incident).periods.get(resource, {}).values()
-        for before, period in zip([None, *own], own, strict=False)
+        for node_periods in history_of(incident).periods.get(resource, {}).values()
+        for before, period in zip([None, *node_periods], node_periods, strict=False)
         if period.operation == "stop" and (before is None or before.state not in MAY_RUN)
     )
     return TimeIndex(stops, lambda period: (period.begin_us or 0, period.begin_us or 0))
@@ -100,26 +109,30 @@ def _stops_of_unseen(incident: Incident, resource: str) -> TimeIndex[ResourcePer
 @per_incident
 def _unanswered(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
     """Return the periods that began with a start of which no result is known."""
-    periods = (period for own in history_of(incident).periods.get(resource, {}).values() for period in own)
-    asked = (
+    periods = (
+        period for node_periods in history_of(incident).periods.get(resource, {}).values() for period in node_periods
+    )
+    unanswered = (
         period
         for period in periods
         if period.state == State.POSSIBLY_RUNNING and period.is_exact and not (period.cause or period.operation)
     )
-    return TimeIndex(asked, lambda period: (period.begin_us or 0, period.begin_us or 0))
+    return TimeIndex(unanswered, lambda period: (period.begin_us or 0, period.begin_us or 0))
 
 
 def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
     """Return until when nothing shows the state of a clone's instance on a node, if that is so at `begin_us`."""
     history = history_of(incident)
     periods = history.periods.get(resource, {}).get(node, ())
-    place = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
-    if (place and periods[place - 1].state != State.UNKNOWN) or _away(incident, node).touches(begin_us, begin_us):
+    index = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
+    if (index and periods[index - 1].state != State.UNKNOWN) or _absence_spans(incident, node).touches(
+        begin_us, begin_us
+    ):
         return None
-    known = next((periods[each] for each in range(place, len(periods)) if periods[each].state != State.UNKNOWN), None)
+    known = next((periods[each] for each in range(index, len(periods)) if periods[each].state != State.UNKNOWN), None)
     if known is None:
         return end_us
-    would_show_stop = not _blind_times(incident, node).touches(begin_us, known.begin_us or end_us)
+    would_show_stop = not _log_gaps(incident, node).touches(begin_us, known.begin_us or end_us)
     was_stopped = known.operation == "start" or (known.state in DOES_NOT_RUN and known.operation != "stop")
     if known.state == State.POSSIBLY_RUNNING:
         return known.end_us or end_us
@@ -134,12 +147,12 @@ def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> 
     if action := cib.snapshot.last_actions[resource, node]:
         return action.time_us + ROUNDING if action.operation == "stop" else END_OF_TIME
     was_cleaned = between(events_about(incident, [resource], "resource-cleaned"), begin_us, END_OF_TIME)
-    return END_OF_TIME if was_cleaned or _away(incident, node).touches(begin_us, END_OF_TIME) else 0
+    return END_OF_TIME if was_cleaned or _absence_spans(incident, node).touches(begin_us, END_OF_TIME) else 0
 
 
 @per_incident
 def _last_cib(incident: Incident) -> ClusterStatus | None:
-    """Return the last CIB, unless it is a scheduler input that a status or a log has overtaken."""
+    """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result."""
     shown = statuses(incident)
     cib = next((status for status in reversed(shown) if status.is_cib), None)
     if cib is None or cib.snapshot.input_name is None:
@@ -156,18 +169,19 @@ def _is_one_recovery(incident: Incident, resource: str, begin_us: int, end_us: i
 
 @per_incident
 def _busy_times(incident: Incident, resource: str) -> TimeIndex[Time]:
-    """Return for each start or promotion of a resource since when its node had been at work."""
+    """Return, for each start or promotion of a resource, the span of back-to-back operations that led up to it."""
     found: list[Time] = []
     for result in results_of(incident, resource):
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
             found += (
-                (first_us, time_us) for first_us, _ in _at_work(incident, result.writer).touching(time_us, time_us)
+                (first_us, time_us)
+                for first_us, _ in _operation_spans(incident, result.writer).touching(time_us, time_us)
             )
     return TimeIndex(found, lambda time: time)
 
 
 @per_incident
-def _at_work(incident: Incident, node: str) -> TimeIndex[Time]:
+def _operation_spans(incident: Incident, node: str) -> TimeIndex[Time]:
     return TimeIndex(joined(_operations(incident, node), ROUND_TRIP), lambda time: time)
 
 
@@ -185,11 +199,11 @@ def _operations(incident: Incident, node: str) -> Iterator[Time]:
 
 
 @per_incident
-def _at_times_blind(incident: Incident) -> list[str]:
-    """Return the nodes of which the logs miss a part of the time of the files."""
+def _nodes_with_log_gaps(incident: Incident) -> list[str]:
+    """Return the nodes that the logs do not cover all the time."""
     begin_us, end_us = incident.window_us
     end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(incident)[-1:])])
-    return [node for node in cluster_nodes(incident) if _blind_times(incident, node).touches(begin_us or 0, end_us)]
+    return [node for node in cluster_nodes(incident) if _log_gaps(incident, node).touches(begin_us or 0, end_us)]
 
 
 @per_incident
@@ -199,28 +213,30 @@ def _full_nodes(incident: Incident) -> list[str]:
 
 
 @per_incident
-def _blind_times(incident: Incident, node: str) -> TimeIndex[Time]:
+def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
     """Return the times in which no log would show a start on a node."""
     if node in remote_nodes(incident):  # any node can hold its connection
-        hosts = (
-            time for host in _full_nodes(incident) for time in _blind_times(incident, host).touching(0, END_OF_TIME)
-        )
+        hosts = (time for host in _full_nodes(incident) for time in _log_gaps(incident, host).touching(0, END_OF_TIME))
         return TimeIndex(joined(hosts), lambda time: time)
-    away = _away(incident, node).touching(0, END_OF_TIME)
-    watched = joined([(0, 0), *_logged(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)])
-    apart = (
+    away = _absence_spans(incident, node).touching(0, END_OF_TIME)
+    observed = joined(
+        [(0, 0), *_logged_spans(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
+    )
+    cut_off = (
         (absence.noticed_us or 0, (absence.end and absence.end.latest_us) or END_OF_TIME)
         for absence in absences_of(incident, node)
         if is_view_of_minority(incident, absence)
     )
-    blind = [*((before[1], after[0]) for before, after in pairwise(watched)), *apart]
-    splits = _apart_without_log(incident, node).touching(0, END_OF_TIME)
-    blind += (time for time in splits if not _away(incident, node).touches(time[0], time[0]))  # one of two equal sides
-    return TimeIndex(joined(blind), lambda time: time)
+    gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
+    splits = _cut_off_without_log(incident, node).touching(0, END_OF_TIME)
+    gaps += (
+        time for time in splits if not _absence_spans(incident, node).touches(time[0], time[0])
+    )  # one of two equal sides
+    return TimeIndex(joined(gaps), lambda time: time)
 
 
 @per_incident
-def _apart_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
+def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
     """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
     history = history_of(incident)
     times = (
@@ -232,7 +248,7 @@ def _apart_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
 
 
 @per_incident
-def _away(incident: Incident, node: str) -> TimeIndex[Time]:
+def _absence_spans(incident: Incident, node: str) -> TimeIndex[Time]:
     times = (
         (absence.begin.latest_us or END_OF_TIME, absence.end.earliest_us or 0 if absence.end else END_OF_TIME)
         for absence in absences_of(incident, node)
@@ -242,8 +258,8 @@ def _away(incident: Incident, node: str) -> TimeIndex[Time]:
 
 
 @per_incident
-def _logged(incident: Incident, node: str) -> list[Time]:
-    """Return the times of a node's own log.  An idle node writes nothing, so one that came with its status has no end."""
+def _logged_spans(incident: Incident, node: str) -> list[Time]:
+    """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(incident).times.spans_of(node)
     times = [(first_us - COLLECTION, last_us + COLLECTION) for first_us, last_us in spans]
     status_files = {snapshot.file for snapshot in incident.snapshots}
@@ -254,19 +270,19 @@ def _logged(incident: Incident, node: str) -> list[Time]:
 
 @per_incident
 def _with_logged_dc(incident: Incident) -> list[Time]:
-    """Return the times in which the DC was a node whose log is there."""
+    """Return the times in which the DC was a node whose log is available."""
     found: list[Time] = []
     for node in _full_nodes(incident):
-        logged = TimeIndex(_logged(incident, node), lambda time: time)
-        for begin_us, end_us in _in_charge(incident, node):
+        logged = TimeIndex(_logged_spans(incident, node), lambda time: time)
+        for begin_us, end_us in _dc_or_election_times(incident, node):
             found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.touching(begin_us, end_us))
     return joined(found, ROUND_TRIP)
 
 
-def _in_charge(incident: Incident, node: str) -> Iterator[Time]:
+def _dc_or_election_times(incident: Incident, node: str) -> Iterator[Time]:
     """Yield when a node was the DC by its own log, or took part in an election."""
     events = between(written_by(incident, node, ("controller-state", "dc-set", *_ONLY_ON_DC)), 0, END_OF_TIME - 1)
-    changes = [(time_or_end(event), _shows_charge(event)) for event in events]
+    changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
     changes += (
         ((absence.noticed_us if absence.observers else absence.begin.earliest_us) or END_OF_TIME, False)
         for absence in absences_of(incident, node)
@@ -282,7 +298,7 @@ def _in_charge(incident: Incident, node: str) -> Iterator[Time]:
     yield from () if since_us is None else [(since_us, END_OF_TIME)]
 
 
-def _shows_charge(event: Event) -> bool:
+def _shows_dc_or_election(event: Event) -> bool:
     if event.kind == "dc-set":
         return event.node == event.writer
-    return event.kind != "controller-state" or event.value in _IN_CHARGE
+    return event.kind != "controller-state" or event.value in _DC_OR_ELECTION_STATES

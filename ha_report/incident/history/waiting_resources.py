@@ -12,7 +12,7 @@ from ha_report.incident.operations.folded_failures import failures
 
 
 def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
-    """Return the stopped resources that do not wait for another stopped one, each with those that wait for it."""
+    """Return the stopped resources that wait for no other, each with the edges of the resources that wait for it."""
     needs = _needs(incident, stopped)
     known: dict[str, str] = {}
     roots: dict[str, list[ConstraintEdge]] = {}
@@ -25,7 +25,7 @@ def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[Constrain
 
 
 def _root(name: str, needs: dict[str, ConstraintEdge], known: dict[str, str]) -> str:
-    """Return the end of the chain from `name`; if the chain is a circle, the last one before it closes."""
+    """Return the end of the dependency chain from `name`; in a cycle, the last resource before it closes."""
     chain = dict.fromkeys([name])
     last = name
     while last not in known and last in needs and needs[last].needed not in chain:
@@ -42,10 +42,10 @@ def waiting_for(incident: Incident, name: str) -> list[ConstraintEdge]:
     found: dict[str, ConstraintEdge] = {}
     names = [name]
     while names:
-        for tie in waiting.get(names.pop(), ()):
-            if tie.dependent != name and tie.dependent not in found:
-                found[tie.dependent] = tie
-                names.append(tie.dependent)
+        for edge in waiting.get(names.pop(), ()):
+            if edge.dependent != name and edge.dependent not in found:
+                found[edge.dependent] = edge
+                names.append(edge.dependent)
     return list(found.values())
 
 
@@ -56,14 +56,14 @@ def _waiting(incident: Incident) -> dict[str, list[ConstraintEdge]]:
     failed |= {base_name(state.id) for state in incident.resources if state.failed}
     down = [name for name in stopped_everywhere(incident) if is_down_now(incident, name)]
     found: dict[str, list[ConstraintEdge]] = defaultdict(list)
-    for tie in _needs(incident, list(dict.fromkeys([*failed, *down]))).values():
-        if tie.dependent not in failed:
-            found[tie.needed].append(tie)
+    for edge in _needs(incident, list(dict.fromkeys([*failed, *down]))).values():
+        if edge.dependent not in failed:
+            found[edge.needed].append(edge)
     return dict(found)
 
 
 def _needs(incident: Incident, stopped: list[str]) -> dict[str, ConstraintEdge]:
-    """Return for each stopped resource its tie to the first other stopped one that it needs."""
+    """Return for each stopped resource its edge to the first other stopped one that it needs."""
     named: dict[str, list[str]] = defaultdict(list)  # by each name that constraints may use
     for name in stopped:
         for alias in name_and_parent_names(incident, name):
@@ -72,10 +72,10 @@ def _needs(incident: Incident, stopped: list[str]) -> dict[str, ConstraintEdge]:
     for group in {group.id: group for name in stopped if (group := group_of(incident, name))}.values():
         members = [name for name in group.children if name in named]
         needs |= {then: ConstraintEdge("order", then, first) for first, then in pairwise(members)}
-    for tie in constraint_edges(incident):
-        if tie.constraint and tie.is_mandatory and not tie.is_role_specific and tie.needed in named:
-            first = named[tie.needed][0]
-            for name in named.get(tie.dependent, ()):
+    for edge in constraint_edges(incident):
+        if edge.constraint and edge.is_mandatory and not edge.is_role_specific and edge.needed in named:
+            first = named[edge.needed][0]
+            for name in named.get(edge.dependent, ()):
                 if name != first:
-                    needs.setdefault(name, tie._replace(dependent=name, needed=first))
+                    needs.setdefault(name, edge._replace(dependent=name, needed=first))
     return needs

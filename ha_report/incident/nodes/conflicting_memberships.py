@@ -27,7 +27,7 @@ class SeparatedNodes(NamedTuple):
     lines: tuple[Evidence, ...]
     mutual: bool = False  # each shows the other offline, in outputs with a time
     time_us: int | None = None
-    by_members: tuple[Source, ...] = ()  # the lists of members that prove it; none: outputs of crm_mon do
+    by_members: tuple[Source, ...] = ()  # the member lists that prove it; empty if outputs of crm_mon do
     refused: tuple[Event, ...] = ()  # packets that a node could not decrypt, one for each node
     loopbacks: tuple[Event, ...] = ()  # loopback addresses that corosync uses, one for each node
 
@@ -56,14 +56,16 @@ def _by_members(incident: Incident) -> SeparatedNodes | None:
     views = separate_memberships(incident)
     if views is None:
         return None
-    places = tuple(view.seen.source for view in views)
+    sources = tuple(view.seen.source for view in views)
     quorate = all(view.seen.quorate for view in views)
-    return SeparatedNodes((views[0].node, views[1].node), quorate, quotes(incident, places), by_members=places)
+    return SeparatedNodes((views[0].node, views[1].node), quorate, quotes(incident, sources), by_members=sources)
 
 
 def _refused(incident: Incident) -> tuple[Event, ...]:
     """Return the first packet that each node could not decrypt."""
-    return tuple(own[0] for own in grouped(events_of(incident, "packets-refused"), lambda event: event.writer).values())
+    return tuple(
+        events[0] for events in grouped(events_of(incident, "packets-refused"), lambda event: event.writer).values()
+    )
 
 
 def _loopbacks(incident: Incident) -> Iterator[Event]:

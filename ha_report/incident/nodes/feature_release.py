@@ -1,4 +1,4 @@
-"""Tells a patch release of a package from one with other features."""
+"""Reduces a package version to major.minor, so that patch releases compare equal."""
 
 import re
 

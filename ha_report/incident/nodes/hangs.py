@@ -1,4 +1,4 @@
-"""The episode of a machine that hung: several resources timed out there together."""
+"""Detects that a machine hung, from several resources timing out on it together."""
 
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
@@ -17,10 +17,12 @@ class Hang(NamedTuple):
 
 
 def hangs_among(timeouts: Iterable[Failure]) -> Iterator[Hang]:
-    """Yield the hangs that some operations show which timed out."""
+    """Yield the hangs that the timed-out operations indicate."""
     timed = sorted((failure for failure in timeouts if failure.time_us is not None), key=_time_us)
-    for node, own in grouped(timed, lambda failure: failure.node).items():
-        for run in in_runs(own, lambda run, failure: _time_us(failure) - _time_us(run[-1]) <= TIMEOUTS_TOGETHER):
+    for node, node_timeouts in grouped(timed, lambda failure: failure.node).items():
+        for run in in_runs(
+            node_timeouts, lambda run, failure: _time_us(failure) - _time_us(run[-1]) <= TIMEOUTS_TOGETHER
+        ):
             if node and len({failure.resource for failure in run}) > 1:
                 yield Hang(node, run, (_time_us(run[0]) - HANG_BEGINS, _time_us(run[-1]) + HANG_REPORTED))
 

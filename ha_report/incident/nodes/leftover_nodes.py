@@ -1,4 +1,4 @@
-"""Old entries of nodes: a name that is listed twice, since its node got another id, or that corosync.conf does not have.
+"""Finds stale node entries: a name that is listed twice because its id changed, or that corosync.conf lacks.
 
 Source: `pe_create_node()` of Pacemaker's scheduler.  corosync makes an id of the node's address if corosync.conf has no nodeid.
 """
@@ -27,7 +27,7 @@ class LeftoverNode(NamedTuple):
 
 
 def without_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], list[NodeState]]:
-    """Return the nodes, and apart from them the offline entries whose name is also that of an active node."""
+    """Split `nodes` into current entries, and offline duplicates of active nodes."""
     active = {node.name for node in nodes if _is_active(node)}
     leftovers = [node for node in nodes if node.name in active and "offline" in (node.state or "").lower()]
     return [node for node in nodes if node not in leftovers], leftovers
@@ -53,7 +53,7 @@ def strangers_among(incident: Incident) -> dict[str, Source]:
     words = {word for member in members for word in (member.name, str(member.id), *member.addresses) if word}
     words |= aliases_among((node.name for node in nodes), words).keys()
     listed = [node for node in nodes if _is_active(node) or not words.isdisjoint((node.name, ids.get(node.name)))]
-    if len(listed) < len(members):  # some entry of corosync.conf may be theirs
+    if len(listed) < len(members):  # an unmatched entry of corosync.conf may be one of the offline nodes
         return {}
     machines = {file.node for file in incident.inputs} | {file.node for file in incident.facts}
     unlisted = (node for node in nodes if node not in listed and node.name not in machines)

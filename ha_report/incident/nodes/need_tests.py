@@ -1,4 +1,4 @@
-"""The results of the tests in needs.txt: what each account may do with a path on a node, and where links lead."""
+"""Looks up the test results in needs.txt: each account's access to a path on a node, and the targets of symlinks."""
 
 from typing import NamedTuple
 
@@ -20,7 +20,7 @@ class Ownership(NamedTuple):
     group: str
     mode: str  # in octal
     modified_s: int
-    created_s: int  # 0: the file system does not tell
+    created_s: int  # 0: the file system does not record it
     source: Source
 
     @property
@@ -39,7 +39,7 @@ class NeedTests:
         self._provided = (*cluster_mounts(incident), *cluster_links(incident))
 
     def row(self, kind: str, subject: str) -> Need | None:
-        """Return the result of a kind on a path or name."""
+        """Return the result of the test `kind` for a path or name."""
         return self._rows.get((kind, subject))
 
     def access(self, path: str, account: str = "root") -> str:
@@ -71,7 +71,7 @@ class NeedTests:
         return path
 
     def is_provided(self, path: str) -> bool:
-        """Say whether the cluster brings a path along: on a file system that it mounts, or as a link that it makes."""
+        """Say whether the cluster provides a path, by mounting its file system or by creating a symlink."""
         return is_below(path, *self._provided) or is_below(self.real_path(path), *self._provided)
 
 
@@ -83,7 +83,7 @@ def need_tests_on(incident: Incident, node: str) -> NeedTests:
 
 @per_incident
 def are_needs_tested(incident: Incident, resource: str, home: str, spare: str) -> bool:
-    """Say whether both nodes have recorded the needs of a resource, and tested all that `home` has recorded."""
+    """Say whether both nodes recorded a resource's requirements, and tested all paths that it uses on `home`."""
     paths = [need.word(0) for need in needs_of(incident, home, resource, *PATH_KINDS)]
     for node in (home, spare):
         tests = need_tests_on(incident, node)

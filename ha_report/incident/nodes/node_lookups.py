@@ -1,6 +1,6 @@
 """Looks up a path, an account, a name, a port or a package in what was gathered from a node.
 
-Each answer is a row with its line.  None means that the files do not tell.
+Each result carries its source line.  None means unknown.
 """
 
 from ha_report.incident.incident import Incident, per_incident
@@ -9,7 +9,7 @@ from ha_report.incident.model.node_system import Account, Agent, HostEntry, Moun
 from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.node_system import system_of
 
-READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
+READ, WRITE, ENTER = 4, 2, 1  # permission bits r, w and x
 _FULL_PERCENT = 100
 
 
@@ -42,7 +42,12 @@ def is_allowed(account: Account, status: PathStatus, wanted: int) -> bool | None
         return None
     if account.uid == 0:
         return wanted != ENTER or status.kind == "directory" or status.mode & 0o111 != 0
-    shift = 6 if status.owner == account.name else 3 if status.group in (account.name, *account.groups) else 0
+    if status.owner == account.name:
+        shift = 6
+    elif status.group in (account.name, *account.groups):
+        shift = 3
+    else:
+        shift = 0
     return status.mode >> shift & wanted == wanted
 
 
@@ -75,8 +80,8 @@ def listeners_on(incident: Incident, node: str, port: int | None = None) -> list
 def full_file_system(incident: Incident, node: str, path: str) -> FileSystem | None:
     """Return the file system that holds a path, if it has no space or no inodes left."""
     rows = [row for facts in _machine(incident, node) for row in facts.file_systems if is_below(path, row.mount)]
-    holder = max((row.mount for row in rows), key=len, default=None)
-    return next((row for row in rows if row.mount == holder and row.used_percent >= _FULL_PERCENT), None)
+    mount_point = max((row.mount for row in rows), key=len, default=None)
+    return next((row for row in rows if row.mount == mount_point and row.used_percent >= _FULL_PERCENT), None)
 
 
 def mount_of(incident: Incident, node: str, path: str) -> Mount | None:

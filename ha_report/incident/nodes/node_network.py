@@ -1,4 +1,4 @@
-"""A node's network by the files of one folder, and the interfaces in the segment of an address.
+"""A node's interfaces, addresses and routes, and look-ups such as the interfaces in the subnet of an address.
 
 `findif` of resource-agents finds them with `ip -o -f inet route list match ADDRESS scope link`.
 """
@@ -28,7 +28,7 @@ class NodeNetwork:
     interfaces: list[Interface] = field(default_factory=list)
     addresses: list[Address] = field(default_factory=list)
     routes: list[Route] = field(default_factory=list)
-    is_whole: bool = True  # none of its files is cut off, so that what they do not show is absent
+    is_whole: bool = True  # no file is truncated, so anything that is not listed does not exist
 
     def names(self) -> list[str]:
         """Return the names of the interfaces, lo left out."""
@@ -48,9 +48,9 @@ class NodeNetwork:
             for route in self.routes
             if route.interface and route.gateway is None and covers(route.destination, ip)
         }
-        for own in self.addresses:
-            if ip_of(own.address) != ip and covers(f"{own.address}/{own.prefix}", ip):
-                found.setdefault(own.interface, own.source)
+        for local in self.addresses:
+            if ip_of(local.address) != ip and covers(f"{local.address}/{local.prefix}", ip):
+                found.setdefault(local.interface, local.source)
         return list(found.items())
 
     def down_in_segment(self, address: str) -> list[tuple[str, Source]]:
@@ -105,13 +105,13 @@ def _network(text: str) -> Network | None:
 
 
 def covers(destination: str, ip: Ip | None) -> bool:
-    """Say whether an address is in a network, which is not that of all addresses."""
+    """Say whether `ip` is in the network `destination`; a default route (/0) does not count."""
     network = _network(destination)
     return network is not None and network.prefixlen > 0 and ip is not None and ip in network
 
 
 def _is_network(destination: str) -> bool:
-    """Say whether other machines can be in it: not for a single address, "multicast ff00::/8" or fe80::/64."""
+    """Say whether `destination` is a subnet with other hosts: not a single address, multicast or link-local."""
     network = _network(destination)
     return network is not None and network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
 

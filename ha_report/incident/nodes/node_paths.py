@@ -1,4 +1,4 @@
-"""What the status of a path on a node tells: nothing where it depends on which node runs a resource."""
+"""Looks up and classifies paths on a node, ignoring those on shared storage that is not mounted there."""
 
 from pathlib import PurePosixPath
 
@@ -10,7 +10,7 @@ from ha_report.incident.nodes.node_system import system_of
 
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened
-_OF_DATA = ("/var", "/srv")
+_DATA_FOLDERS = ("/var", "/srv")
 
 
 def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
@@ -20,28 +20,28 @@ def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
 
 @per_incident
 def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
-    """Return all that `status_of` knows of a node, by path."""
+    """Return the status of each known path on a node."""
     system = system_of(incident, node)
-    away = cluster_mounts(incident) - {mount.directory for mount in system.mounts}
+    unmounted = cluster_mounts(incident) - {mount.directory for mount in system.mounts}
     return {
         status.path: status
         for status in system.paths
-        if not any(is_below(status.path, directory) for directory in away)
+        if not any(is_below(status.path, directory) for directory in unmounted)
     }
 
 
 def cluster_mounts(incident: Incident) -> frozenset[str]:
     """Return the directories on which the cluster mounts file systems."""
-    return _made_by(incident, "Filesystem", "directory")
+    return _paths_created_by(incident, "Filesystem", "directory")
 
 
 def cluster_links(incident: Incident) -> frozenset[str]:
     """Return the symbolic links that the cluster creates."""
-    return _made_by(incident, "symlink", "link")
+    return _paths_created_by(incident, "symlink", "link")
 
 
 @per_incident
-def _made_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
+def _paths_created_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
     return frozenset(
         path.rstrip("/")
         for resource in configured_resources(incident)
@@ -51,16 +51,16 @@ def _made_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
 
 def provider_of(incident: Incident, path: str, user: str | None) -> ConfiguredResource | None:
     """Return the resource, other than `user`, that mounts the file system or activates the volume group of a path."""
-    configured, own = next(configurations(incident), None), resource_of(incident, user) if user else None
+    configured, excluded = next(configurations(incident), None), resource_of(incident, user) if user else None
     found = [
         (length, resource)
         for resource in (configured.resources if configured else ())
-        if (own is None or resource.id != own.id) and (length := _provided(resource, path))
+        if (excluded is None or resource.id != excluded.id) and (length := _provided_length(resource, path))
     ]
     return max(found, key=lambda pair: pair[0])[1] if found else None
 
 
-def _provided(resource: ConfiguredResource, path: str) -> int:
+def _provided_length(resource: ConfiguredResource, path: str) -> int:
     """Return the length of the part of a path that a resource provides; 0 if none."""
     kind, values = agent_type(resource.agent), resource.parameters
     if kind == "Filesystem" and (directory := values.get("directory", "").rstrip("/")):
@@ -73,7 +73,7 @@ def _provided(resource: ConfiguredResource, path: str) -> int:
 
 
 def path_ancestors(path: str) -> list[str]:
-    """Return the directories on the way to a path, and the path itself."""
+    """Return the ancestors of a path from the top down, without "/", and then the path itself."""
     whole = PurePosixPath(path)
     return [str(part) for part in (*reversed(whole.parents), whole)][1:]
 
@@ -100,7 +100,7 @@ def is_program(path: str) -> bool:
 
 def has_fixed_content(path: str) -> bool:
     """Say whether a file should be the same on all nodes, as no service writes to it."""
-    return not (is_volatile(path) or is_log(path) or is_below(path, *_OF_DATA))
+    return not (is_volatile(path) or is_log(path) or is_below(path, *_DATA_FOLDERS))
 
 
 def rights_of(status: PathStatus) -> str | None:

@@ -1,4 +1,4 @@
-"""Joins what the files of one node have on its paths, accounts, packages and the like."""
+"""Merges the system data of one node (paths, accounts, packages and so on) from all its files."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -13,18 +13,18 @@ from ha_report.times import SECOND
 
 @per_incident
 def system_of(incident: Incident, node: str) -> SystemFacts:
-    """Return the rows of all files of a node, those of the newest file last; changes and commands once, by time."""
+    """Return the rows of all files of a node, the newest file's last, without duplicate changes and commands."""
     files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
     joined = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
-    key = _usual_key(incident)
-    exact = {row.path for row in joined.paths if row.changed_us is not None}  # a listing knows less of these
+    key = _common_checksum_key(incident)
+    exact = {row.path for row in joined.paths if row.changed_us is not None}  # more detailed than a directory listing
     paths = (row for row in joined.paths if row.changed_us is not None or not row.exists or row.path not in exact)
     return joined._replace(
         paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in paths),
         accounts=tuple({row.name: row for row in joined.accounts}.values()),
         packages=tuple({row.name: row for row in joined.packages}.values()),
-        package_changes=tuple(_changes_once(joined.package_changes)),
-        sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
+        package_changes=tuple(_distinct_changes(joined.package_changes)),
+        sudo_commands=tuple(sorted(_distinct_commands(joined.sudo_commands), key=lambda row: row.time_us or 0)),
     )
 
 
@@ -37,8 +37,8 @@ def denials_near(incident: Incident, node: str | None, time_us: int | None) -> l
 
 
 @per_incident
-def _usual_key(incident: Incident) -> str:
-    """Return the name of the key that most nodes' checksums have.  A node that was gathered later has another."""
+def _common_checksum_key(incident: Incident) -> str:
+    """Return the id of the key behind most nodes' checksums.  Checksums of another collection cannot be compared."""
     systems = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, SystemFacts))
     keys = dict.fromkeys((node, _key_of(row)) for node, facts in systems for row in facts.paths if row.checksum)
     counts = Counter(key for _, key in keys)
@@ -50,14 +50,14 @@ def _key_of(row: PathStatus) -> str:
     return name if dash else ""
 
 
-def _changes_once(changes: Sequence[PackageChange]) -> list[PackageChange]:
+def _distinct_changes(changes: Sequence[PackageChange]) -> list[PackageChange]:
     """Return the changes by time.  dpkg repeats what apt logged, with the exact time but without the user."""
     kept: dict[int, PackageChange] = {}
     latest: dict[str, int] = {}
-    for place, change in enumerate(sorted(changes, key=lambda row: (row.time_us or 0, row.user is None))):
-        before, latest[change.package] = latest.get(change.package), place
+    for index, change in enumerate(sorted(changes, key=lambda row: (row.time_us or 0, row.user is None))):
+        before, latest[change.package] = latest.get(change.package), index
         earlier = kept.pop(before) if before is not None and _is_repeat(kept[before], change) else change
-        kept[place] = change._replace(user=change.user or earlier.user)
+        kept[index] = change._replace(user=change.user or earlier.user)
     return list(kept.values())
 
 
@@ -66,8 +66,8 @@ def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
     return is_alike and (later.time_us or 0) - (earlier.time_us or 0) <= LONGEST_UPGRADE
 
 
-def _commands_once(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:
-    """Yield each command from the file that has most of it: the journal, syslog and the collector may all have it."""
+def _distinct_commands(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:
+    """Yield each command once, from the most complete source: the journal, syslog or the collector."""
     seconds: dict[tuple[int, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
     for row in commands:
         seconds[(row.time_us or 0) // SECOND, row.user, row.command.partition(" ")[0]][row.source.file].append(row)

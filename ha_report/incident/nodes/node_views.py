@@ -15,7 +15,7 @@ from ha_report.incident.tolerances import GATHERING_BY_HAND
 
 
 class View(NamedTuple):
-    """An output of crm_mon, or without any a gathered CIB, and the node on which it was made."""
+    """A node's view of the cluster: its output of crm_mon or, failing that, its CIB."""
 
     node: str
     snapshot: Snapshot
@@ -61,7 +61,7 @@ def last_views(incident: Incident) -> tuple[View, ...]:
     end = max((snapshot.time_us or 0 for snapshot in shown), default=0)
     last = [snapshot for snapshot in shown if end - (snapshot.time_us or 0) <= GATHERING_BY_HAND]
     files = Counter(snapshot.file for snapshot in last)
-    owners = ((nodes.get(each.file) if files[each.file] == 1 else None) or _viewpoint(each) for each in last)
+    owners = ((nodes.get(output.file) if files[output.file] == 1 else None) or _viewpoint(output) for output in last)
     return tuple({node: View(node, snapshot) for node, snapshot in zip(owners, last, strict=True) if node}.values())
 
 
@@ -113,7 +113,7 @@ def _last_memberships(incident: Incident, shown: list[str]) -> tuple[MembershipV
 
 
 def is_of_node(incident: Incident, host: str | None, node: str | None) -> bool:
-    """Say whether an output of `host` can be of `node`: where either is not known, it can."""
+    """Say whether `host` can be `node`; it can if either is unknown."""
     return host is None or node is None or _cluster_name(host, [*known_nodes(incident), node]) == node
 
 

@@ -1,4 +1,4 @@
-"""The DC's lines on the result of an action name the node that passed it on, and not the remote node that ran it.
+"""Corrects the node in the DC's result lines, which name the connection's host instead of the remote node.
 
 Source: `process_graph_event()` of daemons/controld/controld_te_events.c, which logs the attribute `on_node` of the result.
 """
@@ -13,7 +13,7 @@ from ha_report.incident.tolerances import ONE_MOMENT, ROUNDING
 
 _Action = tuple[str, str | None]  # resource and operation
 _Times = dict[tuple[_Action, str | None], list[int]]  # of lines on an action, by its node
-_OF_RESULTS = ("action-confirmed", "action-failed")
+_RESULT_KINDS = ("action-confirmed", "action-failed")
 
 
 def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
@@ -22,18 +22,18 @@ def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
     remotes = _remote_nodes(readings, requests)
     if not remotes:
         return
-    asked, ended = (
+    request_times, result_times = (
         _times(requests),
         _times([each for each in ordered if each.kind in ("operation-result", "fail-count")]),
     )
     nodes = {
         Source(event.file, event.line): node
         for event in ordered
-        if event.kind in _OF_RESULTS and (node := _remote_of(event, remotes, asked, ended))
+        if event.kind in _RESULT_KINDS and (node := _remote_of(event, remotes, request_times, result_times))
     }
     readings.events = [
         event._replace(node=nodes.get(Source(event.file, event.line), event.node))
-        if event.kind in _OF_RESULTS
+        if event.kind in _RESULT_KINDS
         else event
         for event in readings.events
     ]
@@ -46,20 +46,20 @@ def _remote_nodes(readings: Readings, requests: list[Event]) -> list[str]:
     names |= {
         node.name for status in readings.snapshots for node in status.nodes if {"remote", "guest"} & {*node.roles}
     }
-    members = {event.node for event in readings.events if event.kind in _OF_RESULTS}  # a host may have another name
+    members = {event.node for event in readings.events if event.kind in _RESULT_KINDS}  # a host may have another name
     results = (event for event in readings.events if event.kind == "operation-result" and event.writer in members)
     names |= {event.node for event in results if event.node != event.writer}
     return sorted(filter(None, names))
 
 
-def _remote_of(result: Event, remotes: list[str], asked: _Times, ended: _Times) -> str | None:
-    """Return the remote node that a result is of: another line has it there, or else only that node was asked last."""
+def _remote_of(result: Event, remotes: list[str], request_times: _Times, result_times: _Times) -> str | None:
+    """Return the remote node that ran an action: one with a result at that time, or else the one asked last."""
     action, time_us = _action(result), result.time_us or 0
     nodes = (result.node, *remotes)
-    shown = [node for node in nodes if any_between(ended[action, node], time_us - ROUNDING, time_us + ROUNDING)]
+    shown = [node for node in nodes if any_between(result_times[action, node], time_us - ROUNDING, time_us + ROUNDING)]
     if shown:
         return None if result.node in shown else shown[0]
-    last = {node: _last_us(asked[action, node], time_us) for node in nodes}
+    last = {node: _last_us(request_times[action, node], time_us) for node in nodes}
     remote = max(remotes, key=last.__getitem__)
     return remote if last[remote] - last[result.node] > ONE_MOMENT else None
 
@@ -76,5 +76,5 @@ def _times(events: list[Event]) -> _Times:
 
 
 def _last_us(times: list[int], until_us: int) -> int:
-    place = bisect_right(times, until_us)
-    return times[place - 1] if place else 0
+    index = bisect_right(times, until_us)
+    return times[index - 1] if index else 0

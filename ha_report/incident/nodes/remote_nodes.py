@@ -29,14 +29,18 @@ def remote_nodes(incident: Incident) -> frozenset[str]:
 
 
 def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> list[Event]:
-    """Return in order the lines on which a remote node went or came, as "node-state" events.
+    """Return the lines that show a remote node leaving or joining, in order, as "node-state" events.
 
     The controller may report a loss only after the fencing, so the failure of the connection counts, too.
     """
-    own = [report for report in reports if report.program in _CONTROLLERS]
-    states = [report for report in own if report.value not in GONE or _is_real_loss(incident, report, own)]
+    controller_reports = [report for report in reports if report.program in _CONTROLLERS]
+    states = [
+        report
+        for report in controller_reports
+        if report.value not in GONE or _is_real_loss(incident, report, controller_reports)
+    ]
     return sorted(
-        [*states, *_of_connection(incident, node)], key=lambda each: (each.time_us or 0, each.file, each.line)
+        [*states, *_states_from_connection(incident, node)], key=lambda each: (each.time_us or 0, each.file, each.line)
     )
 
 
@@ -54,7 +58,7 @@ def last_good_check(incident: Incident, node: str, failed_us: int) -> int | None
 
 
 def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bool:
-    """Say whether a node went: it is also called lost while it connects, and by a controller that has just started."""
+    """Say whether a node was really lost: it is also called lost while it connects, and by a new controller."""
     time_us = report.time_us or 0
     recent = between(reports, time_us - LOSS_REPORTED, time_us)
     joins = [each.time_us or 0 for each in recent if each.writer == report.writer and each.value not in GONE]
@@ -64,7 +68,7 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
     return not starts or any(join_us >= (starts[-1].time_us or 0) for join_us in joins)
 
 
-def _of_connection(incident: Incident, node: str) -> Iterator[Event]:
+def _states_from_connection(incident: Incident, node: str) -> Iterator[Event]:
     started_us = 0
     for result in distinct_events(results_of(incident, node)):
         if result.kind != "operation-result" or result.time_us is None or result.status in (CANCELLED, PENDING):

@@ -1,4 +1,4 @@
-"""Finds machines that stood still for seconds: the cluster takes such a node, or what it missed meanwhile, for lost.
+"""Finds machines that stalled for seconds.  A stalled node appears lost to the others, and may report them lost.
 
 Sources: exec/main.c and totemsrp.c of corosync, which report a pause of a good part of the token timeout; heartbeat.c;
 kernel/watchdog.c and kernel/rcu/tree_stall.h of Linux.
@@ -29,7 +29,7 @@ class Stall(NamedTuple):
 
     node: str
     event: Event
-    seconds: float | None  # None: the message does not tell
+    seconds: float | None  # None: the message gives no duration
 
     @property
     def length(self) -> Phrase:
@@ -48,7 +48,7 @@ def milliseconds(event: Event) -> float:
 
 
 def stall_of(incident: Incident, node: str | None, time_us: int) -> Stall | None:
-    """Return the longest stall of a node that ended just before `time_us`, if it is long enough to lose sight of others."""
+    """Return the longest stall of a node that ended just before `time_us`, if it is long enough to break membership."""
     near = logged_by(
         incident, node, time_us - STALL_REPORTED, time_us + ONE_MOMENT, "process-paused", "cpu-stuck", "late-heartbeat"
     )
@@ -77,14 +77,14 @@ def _stall(event: Event) -> Stall | None:
     if event.writer is None or (event.kind == "late-heartbeat" and event.node != event.writer):
         return None
     length = milliseconds(event)
-    of_heartbeat = event.kind == "late-heartbeat" or "Dispatch function" in event.text
-    if event.kind != "cpu-stuck" and length < (_DEADTIME_MS if of_heartbeat else PAUSE_MS):
+    is_heartbeat = event.kind == "late-heartbeat" or "Dispatch function" in event.text
+    if event.kind != "cpu-stuck" and length < (_DEADTIME_MS if is_heartbeat else PAUSE_MS):
         return None
     return Stall(event.writer, event, length / SECOND_MS or None)
 
 
 def paused(incident: Incident, partition: Partition) -> list[Event]:
-    """Return the pauses of hosts near the begin of the partition, one for each host."""
+    """Return the pauses of hosts near the partition, one for each host."""
     near = between(
         events_of(incident, "process-paused"),
         partition.begin_us - LINKS_FIRST,

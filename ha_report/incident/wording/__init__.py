@@ -1,1 +1,1 @@
-"""The one wording of each kind of fact.  Outputs and rules choose facts, and word none themselves."""
+"""The sentences for each kind of fact.  Outputs and rules only select facts; their wording is defined here."""

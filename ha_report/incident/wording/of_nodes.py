@@ -1,4 +1,4 @@
-"""The wording of facts on nodes, fencing and the cluster: that one began, that it ended, and that it holds."""
+"""Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
 
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.absences import Onset

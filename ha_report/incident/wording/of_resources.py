@@ -1,4 +1,4 @@
-"""The wording of facts on resources: that one began, that it ended, and that it holds."""
+"""Sentences for facts about resources: for their start, their end and their present state."""
 
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.wording.phrases import listed
@@ -12,7 +12,7 @@ _OPERATIONS = {
     "migrate_to": Phrase("migration"),
     "migrate_from": Phrase("migration"),
 }
-UNPROMOTED_RUN = "unpromoted"  # as the detail of a run that is told while no instance is promoted
+UNPROMOTED_RUN = "unpromoted"  # the `detail` of a run that is reported while no instance is promoted
 
 
 def _started(slots: Slots) -> Phrase:
@@ -108,7 +108,7 @@ def _went_down(slots: Slots) -> Phrase:
 
 
 def was_down(slots: Slots) -> Phrase:
-    """Return the total length of some outages, of which the fact is the last."""
+    """Return the sentence on the total downtime; `slots.fact` is the last of the outages."""
     if not (slots.length or slots.fact.lasts):
         return Phrase("The records do not show the length of the outage of {resources}", **slots.words)
     if slots.fact.occurrences > 1:

@@ -1,4 +1,4 @@
-"""What the wording of a fact fills in."""
+"""The values that are filled into the sentence templates of facts."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -9,7 +9,7 @@ from ha_report.translation import Phrase
 
 
 class Slots(NamedTuple):
-    """The words for facts that differ only in resource and node.  Those on time are empty where it is unknown, or stands beside."""
+    """Template values for facts that differ only in resource and node.  Times are empty if unknown or shown separately."""
 
     fact: Fact  # the first of them
     resources: str

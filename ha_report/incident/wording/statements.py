@@ -1,4 +1,4 @@
-"""Turns facts into statements, each of which names the facts that it tells."""
+"""Turns facts into statements: sentences that carry the ids and source lines of their facts."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
@@ -22,7 +22,7 @@ _BEGAN = of_resources.BEGAN | of_nodes.BEGAN
 _ENDED = of_resources.ENDED | of_nodes.ENDED
 _HOLDS = of_resources.HOLDS | of_nodes.HOLDS
 _TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
-_OF_SEVERAL_NODES = (
+_MERGED_ACROSS_NODES = (
     FactKind.RAN,
     FactKind.FAILED,
     FactKind.BANNED,
@@ -31,7 +31,12 @@ _OF_SEVERAL_NODES = (
     FactKind.ABSENT,
     FactKind.STANDBY,
 )
-_TIMELESS = (FactKind.RAN, FactKind.BANNED, FactKind.HELD, FactKind.UNSEEN)  # that these hold is told without "since"
+_TIMELESS = (
+    FactKind.RAN,
+    FactKind.BANNED,
+    FactKind.HELD,
+    FactKind.UNSEEN,
+)  # their present state is described without "since"
 _WITH_LENGTH = (FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE, FactKind.HELD)
 _COUNTED = (FactKind.FAILED, FactKind.DEVICE_TRIED)  # their end is their last occurrence
 _OPERATIONS = (FactKind.RAN, FactKind.PROMOTED)
@@ -63,7 +68,7 @@ def all_facts(incident: Incident) -> tuple[WordedFact, ...]:
 
 
 def began(incident: Incident, facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement:
-    """Say in the past tense that facts which are `alike` began or happened; without a `clock`, not when."""
+    """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
     downtimes = _downtimes(incident, facts)
     slots = _slots(facts, [told_time(fact) for fact in facts], clock)
     if facts[0].kind in _TRANSFERS:
@@ -74,7 +79,7 @@ def began(incident: Incident, facts: Sequence[Fact], clock: Clock | None = TimeW
 
 
 def ended(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
-    """Say that facts which are `alike` ended; None if they have not, or their kind has no words for an end."""
+    """Describe how similar facts ended; None if they have not, or if their kind has no sentence for it."""
     ends = [fact.end for fact in facts if fact.end]
     statement = _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
     stops = (source for fact in facts if fact.kind in _OPERATIONS for source in fact.sources[1:2])
@@ -82,7 +87,7 @@ def ended(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | 
 
 
 def holds(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
-    """Say in the present tense that facts which are `alike` hold when the files end; None if one of them does not."""
+    """Describe in the present tense similar facts that are still true; None if any of them has ended."""
     return (
         _worded(_HOLDS, facts, [told_time(fact) for fact in facts], clock)
         if all(fact.lasts for fact in facts)
@@ -91,7 +96,7 @@ def holds(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | 
 
 
 def recurred(facts: Sequence[Fact], clock: Clock = TimeWord) -> Statement:
-    """Say how often the same thing happened to one subject, and when it did first and last."""
+    """Describe how often the same thing happened to one subject, with the first and the last time."""
     first, *_ = ordered = sorted(facts, key=order_of)
     slots = _slots([first._replace(occurrences=1)], [], None)._replace(length="", nodes=_nodes(ordered))
     ends = (fact.end if fact.end and fact.kind in _COUNTED else told_time(fact) for fact in ordered)
@@ -104,23 +109,26 @@ def recurred(facts: Sequence[Fact], clock: Clock = TimeWord) -> Statement:
 
 
 def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
-    """Say how long resources were down in all; each of them has outages of the same lengths."""
-    own = [fact for fact in outages if fact.resource == outages[0].resource]
-    slots = _slots(outages, [own[-1].begin], clock_of(incident))
-    total = own[-1]._replace(occurrences=len(own))
-    return stating(of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, own))), outages)
+    """Describe the total downtime of resources, which must all have outages of the same lengths."""
+    first_resource_outages = [fact for fact in outages if fact.resource == outages[0].resource]
+    slots = _slots(outages, [first_resource_outages[-1].begin], clock_of(incident))
+    total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
+    return stating(
+        of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, first_resource_outages))),
+        outages,
+    )
 
 
 def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
-    """Say for how long at least one of some resources was down."""
-    wholes = [each.whole for each in interruptions(outages)]
-    if wholes[-1].end and not _total_length(incident, wholes):
+    """Describe for how long at least one of the resources was down."""
+    spans = [each.whole for each in interruptions(outages)]
+    if spans[-1].end and not _total_length(incident, spans):
         return stating(
-            Phrase("Service became available {when|}", when=when(wholes[-1].end, clock_of(incident))), outages
+            Phrase("Service became available {when|}", when=when(spans[-1].end, clock_of(incident))), outages
         )
-    if wholes[-1].end:
-        return stating(Phrase("Service was interrupted {length}", length=_total_length(incident, wholes)), outages)
-    if length := _total_length(incident, wholes[-1:]):
+    if spans[-1].end:
+        return stating(Phrase("Service was interrupted {length}", length=_total_length(incident, spans)), outages)
+    if length := _total_length(incident, spans[-1:]):
         return stating(Phrase("The outage has lasted {length} and is not over", length=length), outages)
     return stating(Phrase("The outage is not over"), outages)
 
@@ -134,7 +142,7 @@ def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
 
 
 def told(incident: Incident, facts: Iterable[Fact], clock: Clock | None = TimeWord) -> list[Statement]:
-    """Return a statement for each set of like facts: in the present tense if they hold at the end, else in the past."""
+    """Return a statement for each set of similar facts: in the present tense if they hold at the end, else in the past."""
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
     )
@@ -149,35 +157,35 @@ def _without_begin(fact: Fact) -> Fact:
 
 
 def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
-    """Return facts in sets that differ only in resources and nodes and began together, or `by_end` ended together.
+    """Group facts that differ only in resource and node, and that began together (with `by_end`: ended together).
 
-    The sets are in the order of their first members.
+    The groups are in the order of their first members.
     """
     listed = list(facts)
     if len(listed) == 1:
         return [listed]
-    places = {fact.id: place for place, fact in enumerate(listed)}
+    positions = {fact.id: index for index, fact in enumerate(listed)}
     compared = [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in listed] if by_end else listed
-    sets = (run for same in grouped(compared, _without_resource).values() for run in in_runs(same, _is_together))
-    ordered = sorted(_across_nodes(sets), key=lambda same: places[same[0].id])
-    return [[listed[places[fact.id]] for fact in same] for same in ordered]
+    sets = (run for same in grouped(compared, _key_without_resource).values() for run in in_runs(same, _is_together))
+    ordered = sorted(_across_nodes(sets), key=lambda same: positions[same[0].id])
+    return [[listed[positions[fact.id]] for fact in same] for same in ordered]
 
 
 def told_time(fact: Fact) -> Bounds:
-    """Return the time that a statement gives: for what an operation brought about, that of its result."""
+    """Return the time to show for a fact; for the effect of an operation, the time of its result."""
     if fact.kind is FactKind.MOVED and fact.how == "found" and fact.end:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
-    time = fact.end or fact.begin if fact.kind in _TRANSFERS else fact.begin
+    time = (fact.end or fact.begin) if fact.kind in _TRANSFERS else fact.begin
     is_result = fact.kind is FactKind.RESTARTED or (
         fact.kind in (*_OPERATIONS, FactKind.MOVED) and fact.how == "started"
     )
     return at(time.latest_us) if is_result else time
 
 
-def _without_resource(fact: Fact) -> tuple[object, ...]:
+def _key_without_resource(fact: Fact) -> tuple[object, ...]:
     if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED):
         return fact.kind, fact.lasts, fact.others, fact.begin.earliest_us is None
-    own = None if fact.resource and fact.kind is not FactKind.CHANGED else fact.id
+    unique_id = None if fact.resource and fact.kind is not FactKind.CHANGED else fact.id
     return (
         fact.kind,
         fact.node,
@@ -187,22 +195,22 @@ def _without_resource(fact: Fact) -> tuple[object, ...]:
         fact.occurrences,
         fact.lasts,
         bool(fact.follows),
-        own,
+        unique_id,
     )
 
 
 def _across_nodes(sets: Iterable[list[Fact]]) -> Iterator[list[Fact]]:
-    """Yield as one the sets that say the same of the same resources on different nodes."""
-    for same in grouped(sets, _without_node).values():
+    """Merge the groups that differ only in their node."""
+    for same in grouped(sets, _key_without_node).values():
         for run in in_runs(same, _is_on_another_node):
             yield [fact for facts in run for fact in facts]
 
 
-def _without_node(facts: list[Fact]) -> object:
+def _key_without_node(facts: list[Fact]) -> object:
     first = facts[0]
-    if first.kind not in _OF_SEVERAL_NODES or first.node is None:
+    if first.kind not in _MERGED_ACROSS_NODES or first.node is None:
         return first.id
-    return _without_resource(first._replace(node=None, id="")), frozenset(fact.resource for fact in facts)
+    return _key_without_resource(first._replace(node=None, id="")), frozenset(fact.resource for fact in facts)
 
 
 def _is_on_another_node(run: list[list[Fact]], facts: list[Fact]) -> bool:
@@ -222,7 +230,7 @@ def _is_together(run: list[Fact], fact: Fact) -> bool:
 
 
 def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
-    """Return the outage of each move or restart; none unless each has one, as a value for a list must hold for all of it."""
+    """Return the outage before each move or restart; empty unless all have one, as they share a sentence."""
     before = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
     return before if len(before) == len(facts) and all(each.kind is FactKind.DOWN for each in before) else []
 
@@ -236,7 +244,7 @@ def _worded(
 
 
 def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> Slots:
-    """Return the words for facts.  A report words each fact, so only those are made that its sentence can have."""
+    """Return the template values for `facts`; for speed, only those that their sentence can use."""
     first, names = facts[0], list(dict.fromkeys(fact.resource for fact in facts if fact.resource))
     length = for_how_long(around_all([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
     slots = Slots(first, abbreviated_list(names), len(names), _nodes(facts), length=length)
@@ -247,6 +255,6 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> S
 
 
 def stating(text: Phrase, facts: Sequence[Fact]) -> Statement:
-    """Return a text as the statement of some facts."""
+    """Return `text` as a statement that is backed by `facts`."""
     sources = dict.fromkeys(source for fact in facts for source in fact.sources[:1])
     return Statement(text, tuple(fact.id for fact in facts), tuple(sources))

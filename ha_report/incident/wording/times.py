@@ -1,4 +1,4 @@
-"""Words that follow the bounds of a time or a length: "at", "about", "between", "at least"."""
+"""Formats uncertain times and durations: "at", "about", "between", "at least"."""
 
 import math
 from collections.abc import Callable
@@ -11,16 +11,16 @@ from ha_report.incident.tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_R
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 
-Clock = Callable[[int], str]  # prints a time, with its date if the reader needs that
+Clock = Callable[[int], str]  # formats a time, with its date if the reader needs it
 _UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
 _TWO_DIGITS = 10
-_MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
-_CLOSE = 1.25  # a length is "about" its middle if the most is within this factor of the least
+_MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
+_CLOSE = 1.25  # bounds within this factor are shown as "about" their middle
 
 
 @per_incident
 def clock_of(incident: Incident) -> Clock:
-    """Return the clock that adds the date, unless the first line of the cluster and the end of the files are of that day."""
+    """Return a formatter that adds the date, unless the time and all cluster events are on the same day."""
     first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
     begin_us, end_us = incident.window_us
     times_us = first_us and begin_us and max(first_us, begin_us), end_us  # a status can list older events
@@ -43,7 +43,7 @@ def when(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
 
 
 def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
-    """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if no line shows a begin."""
+    """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if the start is unknown."""
     earliest_us, latest_us = time
     if earliest_us is None or latest_us is None:
         return ""
@@ -59,7 +59,7 @@ def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
 
 
 def are_apart(times: list[Bounds]) -> bool:
-    """Say whether several times differ by more than clocks do, so that none of them can stand for all."""
+    """Say whether several times differ by more than clock skew, so that no single one represents them all."""
     if len(times) == 1:
         return False
     known = [time.latest_us for time in times if time.latest_us is not None]
@@ -76,7 +76,7 @@ def since_all(times: list[Bounds], clock: Clock) -> str:
     return since(around_all(times), clock, may_round=not are_apart(times))
 
 
-@lru_cache(maxsize=1024)  # an outage is told by itself and with the start that ended it
+@lru_cache(maxsize=1024)  # an outage appears both by itself and with the start that ended it
 def for_how_long(length: Bounds) -> str:
     """Return "for 34 s", "for about 34 s", "for 7 s to 37 s", "for at least 7 s"; nothing for an unknown length."""
     least_us, most_us = length.earliest_us or 0, length.latest_us
@@ -103,12 +103,12 @@ def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> st
     """Return "0.2 s", "45 s", "12 min", "5 h", "3 days".  A lower bound has to be `rounded` down, an upper one up."""
     if seconds < _TWO_DIGITS:
         return Phrase("{count} s", count=f"{rounded(seconds * 10) / 10:.1f}".removesuffix(".0"))
-    size, template = next(unit for unit in _UNITS if seconds < _MOST_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
+    size, template = next(unit for unit in _UNITS if seconds < _MAX_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
     return Phrase(template, count=f"{rounded(seconds / size):,}")
 
 
 def around_all(times: list[Bounds]) -> Bounds:
-    """Return the bounds that hold for each of several times or lengths."""
+    """Return the smallest bounds that contain all of `times`."""
     if len(times) == 1:
         return times[0]
     earliest, latest = ([limit for limit in limits if limit is not None] for limits in zip(*times, strict=True))
