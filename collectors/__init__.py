@@ -1,1 +1,1 @@
-"""Gathers what cluster nodes hold, and opens archives safely."""
+"""Collects and redacts data from cluster nodes, and packs and unpacks archives safely."""

@@ -1,4 +1,4 @@
-"""Collects from all nodes at the same time: each node has its own thread, session and folder.
+"""Collects from all nodes at the same time: each node has its own thread, session and directory.
 
 What a node sent is kept even if the node fails later; its record says what is missing and why.
 """
@@ -25,19 +25,19 @@ from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import NodeRecord
 
-AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
+AT_ONCE = 64  # no Pacemaker cluster is larger
 _Asked = TypeVar("_Asked")
 
 
 class NodeProgress(NamedTuple):
-    """How far a node is."""
+    """The progress of collecting from one node."""
 
     node: str
     item: str  # the last item received; "" at the start
     received_bytes: int
     seconds: float
     done: NodeRecord | None = None
-    waits_for: str = ""  # if nothing has come for some seconds
+    waits_for: str = ""  # set when nothing has arrived for a few seconds
 
 
 class _FollowUp(NamedTuple):
@@ -54,11 +54,11 @@ class Gathering:
     window: CollectionScope
     access: ssh.Access
     redactor: Redactor | None
-    tell: Callable[[NodeProgress], None]
+    report_progress: Callable[[NodeProgress], None]
     here: str | None = None  # the node that is this machine, which needs no ssh
     limits: stream.StreamLimits = stream.LIMITS
     stopped: bool = False
-    status_came: datetime | None = None  # from the last node; an open window ends there
+    status_came: datetime | None = None  # when the last status arrived; an open window ends then
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
     lock: threading.RLock = field(default_factory=threading.RLock)  # a signal may call `stop` inside `stop`
     # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
@@ -69,8 +69,8 @@ class Gathering:
     ) -> list[NodeRecord]:
         """Return a record for each node of `wanted`, in its order; the files are in `folder`/NODE.
 
-        `wanted` maps a node to the items to collect, None for all.  After `stop`, the files that came before are kept, and
-        the records say so.  `meanwhile` is called while the nodes work.
+        `wanted` maps a node to the items to collect, None for all.  After `stop`, the files received so far are kept,
+        and the records say so.  `meanwhile` is called while the nodes work.
         """
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
@@ -78,7 +78,7 @@ class Gathering:
             self.on_all(self.follow_up, list(_follow_ups(receivers)))
             for node, only in wanted.items():
                 receivers[node].write_files(only)
-                self.close(receivers[node], only, settled=True)
+                self.close(receivers[node], only, written=True)
         return [receiver.record for receiver in receivers.values()]
 
     def on_all(
@@ -114,43 +114,47 @@ class Gathering:
         """Collect from one node, and note the result in its record."""
         record = receiver.record
         begin = time.monotonic()
-        self.tell(NodeProgress(record.name, "", 0, 0.0))
+        self.report_progress(NodeProgress(record.name, "", 0, 0.0))
         if not self.stopped:
             items = only if only is None or not self.redactor else {*only, TELLS_SECRETS}
             self.ask(receiver, program(self.window, items, self.key), begin)
         else:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
-        self.close(receiver, only, settled=False)
-        self.tell(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
+        self.close(receiver, only, written=False)
+        self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
-    def ask(self, receiver: NodeReceiver, text: str, begin: float, *, tells_items: bool = True) -> None:
+    def ask(self, receiver: NodeReceiver, text: str, begin: float, *, reports_items: bool = True) -> None:
         """Run the program `text` on a node, receive what it sends, and note in its record how that ended."""
         record = receiver.record
 
-        def tell(item: str = "", waits_for: str = "") -> None:
-            self.tell(
-                NodeProgress(record.name, item, talk.received_bytes, time.monotonic() - begin, waits_for=waits_for)
+        def report_progress(item: str = "", waits_for: str = "") -> None:
+            self.report_progress(
+                NodeProgress(
+                    record.name, item, conversation.received_bytes, time.monotonic() - begin, waits_for=waits_for
+                )
             )
 
         def receive(arrival: stream.Arrival) -> None:
             receiver.receive(arrival)
             if (arrival.kind, arrival.name) == ("status", "status"):
                 self.status_came = datetime.now(timezone.utc)
-            if tells_items and arrival.kind not in ("err", "status"):
-                tell(arrival.name)
+            if reports_items and arrival.kind not in ("err", "status"):
+                report_progress(arrival.name)
 
         node = None if record.name == self.here else record.name
         note_session = partial(self.note_session, record.name)
-        talk = Conversation(self.access, node, receive, lambda what: tell(waits_for=what), note_session, self.limits)
-        problem = talk.run(text)
+        conversation = Conversation(
+            self.access, node, receive, lambda what: report_progress(waits_for=what), note_session, self.limits
+        )
+        problem = conversation.run(text)
         receiver.end()
         record.problem = "stopped by Ctrl-C" if self.stopped and problem else problem
-        record.received_bytes = talk.received_bytes
-        if talk.greeting:
+        record.received_bytes = conversation.received_bytes
+        if conversation.greeting:
             record.state = bundle_format.PARTIAL if problem else bundle_format.COMPLETE
-            record.clock_offset_s = round(talk.greeting.clock_offset_s, 3)
-            record.user_id = talk.greeting.user_id
+            record.clock_offset_s = round(conversation.greeting.clock_offset_s, 3)
+            record.user_id = conversation.greeting.user_id
 
     def note_session(self, node: str, session: ssh.Session) -> None:
         """Remember the session with a node, for `stop`."""
@@ -160,27 +164,27 @@ class Gathering:
                 session.stop()
 
     def follow_up(self, receiver: NodeReceiver, asked: _FollowUp) -> None:
-        """Add a node's answers on the paths and needs of all nodes to its files, which show it if that fails."""
+        """Ask a node about the paths and needs of all nodes; append the answers, or a failure note, to its files."""
         record = receiver.record
         again = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
             text = for_paths(self.window, asked.paths, self.key, asked.need_tests)
-            self.ask(again, text, time.monotonic() - record.seconds, tells_items=False)
+            self.ask(again, text, time.monotonic() - record.seconds, reports_items=False)
         for name, questions, failure in (
             (collected_items.PATHS, asked.paths, b"# the paths that other nodes name could not be looked at\n"),
             (collected_items.SERVICE_NEEDS, asked.need_tests, b"# the needs could not be tested\n"),
         ):
             if questions:
-                came = again.files.get(name)
-                receiver.files[name].plain.fill(came.plain.take() if came else iter([failure]))
+                received = again.files.get(name)
+                receiver.files[name].plain.fill(received.plain.take() if received else iter([failure]))
         record.received_bytes += again.record.received_bytes
-        self.tell(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
+        self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
-    def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, settled: bool) -> None:
-        """Write the records of a node's items; sizes and hashes are known once the files are written (`settled`)."""
+    def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, written: bool) -> None:
+        """Create the records of a node's items; final sizes and hashes are known only once `written` is true."""
         record = receiver.record
         if record.state != bundle_format.UNREACHABLE:
-            record.items = receiver.records(_expected(self.window, only), settled=settled)
+            record.items = receiver.records(_expected(self.window, only), written=written)
             record.left_out = receiver.left_out()
         if record.state == bundle_format.COMPLETE and any(item.problem == LOST for item in record.items):
             record.state, record.problem = (
@@ -206,10 +210,10 @@ def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeRec
 
 
 def _sound_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
-    """Return the blocks of a node's file; none if the node has trouble, and is not to be asked again."""
+    """Return the blocks of a node's file; none if the node or the item failed, so that it is not asked again."""
     file, status = receiver.files.get(name), receiver.status.get(name, ("",))[0]
-    is_sound = receiver.record.state == bundle_format.COMPLETE and status == "0"
-    return file.plain.look() if file and is_sound else ()
+    is_complete = receiver.record.state == bundle_format.COMPLETE and status == "0"
+    return file.plain.peek() if file and is_complete else ()
 
 
 def _expected(window: CollectionScope, only: Collection[str] | None) -> dict[str, str]:
@@ -221,5 +225,5 @@ def _expected(window: CollectionScope, only: Collection[str] | None) -> dict[str
 
 
 def this_node() -> str:
-    """Return the name that this machine has as a node: its uname."""
+    """Return this machine's node name (uname -n)."""
     return os.uname().nodename

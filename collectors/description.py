@@ -1,4 +1,4 @@
-"""Writes description.txt, a form for the bug report, as hb_report and crm report have it."""
+"""Writes description.txt, a bug report template like that of hb_report and crm report."""
 
 import getpass
 import os

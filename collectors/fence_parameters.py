@@ -1,4 +1,4 @@
-"""The fence agents, parameters and values with which the action "status" is known only to read.
+"""The fence agents, parameters and values for which the "status" action is known to be read-only.
 
 Sources: lib/fencing.py, lib/fencing_snmp.py, lib/azure_fence.py and each agent of fence-agents, in 4.12.1 and in the main
 branch of June 2026; `append_config_arg()` in lib/fencing/st_actions.c of Pacemaker.
@@ -61,7 +61,8 @@ _SHAPES = {
 }
 _FREE_PLUGS = ("fence_vmware_rest", "fence_vmware_soap")  # the name of a virtual machine may have blanks
 
-# What the fencer keeps for itself, another action, a delay, and logging, which writes files and prints passwords.
+# Parameters that are not passed on: the fencer's own, the action, delays, and logging (which writes files and prints
+# passwords).
 _LEFT_OUT = re.compile(
     r"pcmk_.*|CRM_meta_.*|crm_feature_set|provides|priority|stonith_timeout|action|option|delay"
     r"|quiet|verbose|verbose_level|debug|debug_file|boto3_debug|stackdriver_logging"
@@ -73,17 +74,17 @@ _PROGRAMS = re.compile(
 
 
 def harmless_shape(agent: str, name: str) -> str | None:
-    """Return the expression for the values of a parameter that may be passed on; None if no value may."""
+    """Return the regex for the safe values of a parameter; None if it may not be passed on at all."""
     return _TEXT if agent in _FREE_PLUGS and name in ("port", "plug") else _SHAPES.get(_canonical(name))
 
 
 def is_left_out(name: str) -> bool:
-    """Say whether the device gives the same answer without a parameter, which is then not passed on."""
+    """Return whether a parameter is omitted because it does not affect the device's answer."""
     return _LEFT_OUT.fullmatch(_canonical(name)) is not None
 
 
 def runs_a_program(name: str) -> bool:
-    """Say whether a parameter is known to name a program that the agent runs."""
+    """Return whether a parameter is known to name a program that the agent runs."""
     return _PROGRAMS.fullmatch(_canonical(name)) is not None
 
 

@@ -35,10 +35,10 @@ def ask(
     parameters: Iterable[str],
     timeout_s: int = _DEFAULT_TIMEOUT_S,
 ) -> tuple[int | None, str]:
-    """Return the agent's exit status and its last words; None with the reason if the device was not tried.
+    """Return the agent's exit status and last message, or None and the reason why the device was not tried.
 
-    `node` is None for this machine.  `parameters` are the names of those of the device, and `timeout_s` is how long the
-    cluster would wait for it.
+    `node` is None for this machine.  `parameters` are the names of the device's parameters, and `timeout_s` is how long
+    the cluster would wait for it.
     """
     names = list(parameters)
     passed = [name for name in names if not is_left_out(name)]
@@ -102,9 +102,9 @@ def _result(output: str) -> tuple[int | None, str]:
         return None, _refusal(*refused.groups())
     if not re.fullmatch(r"exit \d{1,3}", last):
         return None, last
-    said = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
+    messages = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
     status = int(last.removeprefix("exit "))
-    return status, said[-1] if said else f"exit status {status}, without a message"
+    return status, messages[-1] if messages else f"exit status {status}, without a message"
 
 
 def _refusal(why: str, name: str) -> str:

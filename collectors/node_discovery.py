@@ -22,11 +22,11 @@ class ClusterNodes(NamedTuple):
     """The nodes of a cluster, and the file that lists them."""
 
     members: tuple[str, ...]
-    told_by: str | None
+    listed_in: str | None
     asked: str  # the uname of the node that answered
     name: str | None = None
     remote: Mapping[str, str] = {}  # the addresses of remote and guest nodes, by their names
-    hints: tuple[str, ...] = ()  # on further machines that can be gathered
+    hints: tuple[str, ...] = ()  # on further machines that can be collected
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -37,9 +37,9 @@ class ClusterNodes(NamedTuple):
     def is_member(self) -> bool:
         """Whether the machine that answered is in the cluster: a package may bring a sample of corosync.conf.
 
-        An address is taken for its own unless it is one that every machine has.
+        Any non-loopback IP address in the node list is assumed to be this machine's.
         """
-        if self.told_by not in CONFIGURATION:
+        if self.listed_in not in CONFIGURATION:
             return bool(self.nodes)
         host = self.asked.partition(".")[0]
         return any(node.partition(".")[0] == host or _is_address(node) for node in self.nodes)
@@ -53,19 +53,19 @@ def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], No
         if arrival.kind == "out" and arrival.name in texts:
             texts[arrival.name] = arrival.read(LONGEST_BYTES).decode("utf-8", "replace")
 
-    talk = Conversation(access, node, receive, tell_wait)
-    problem = talk.run(discovery())
-    if problem or not talk.greeting:
+    conversation = Conversation(access, node, receive, tell_wait)
+    problem = conversation.run(discovery())
+    if problem or not conversation.greeting:
         raise UserError(
             f"{node or 'This machine'} could not list the cluster's nodes: {problem}.\nOr name them with -n."
         )
-    return _cluster(texts, talk.greeting.node)
+    return _cluster(texts, conversation.greeting.node)
 
 
 def _cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
     found = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
-    told_by, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
-    cluster = ClusterNodes(nodes, told_by, asked, _name(texts), other_machines.remote_nodes(texts["cib.xml"]))
+    listed_in, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
+    cluster = ClusterNodes(nodes, listed_in, asked, _name(texts), other_machines.remote_nodes(texts["cib.xml"]))
     hints = other_machines.hints(cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"])
     return cluster._replace(hints=tuple(hints))
 
@@ -80,14 +80,14 @@ def _name(texts: dict[str, str]) -> str | None:
 
 
 def unique(names: Iterable[str]) -> tuple[str, ...]:
-    """Return the names in their order, each once."""
+    """Return the names in order, each once."""
     return tuple(dict.fromkeys(names))
 
 
 def of_crm_node(text: str) -> list[str]:
     """Return the nodes in the output of crm_node -l: "ID NAME STATE", in Pacemaker 1.0 "ID NAME".
 
-    A node of which no state is known has a blank in its place.
+    The state is blank if it is unknown.
     """
     return re.findall(r"^\d+ (\S+)(?: \S*)?$", text, re.MULTILINE)
 

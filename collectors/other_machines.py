@@ -32,7 +32,7 @@ def _primitives(cib: str) -> Iterator[tuple[dict[str, str], dict[str, str]]]:
 
 
 def hints(nodes: Sequence[str], corosync_conf: str, booth_conf: str, cib: str) -> Iterator[str]:
-    """Yield how to add the machines that vote with the cluster.  Others often run them, so they are not asked by default."""
+    """Yield hints on collecting from quorum and booth hosts, which are skipped by default as other teams may run them."""
     voters = {"the quorum device's server": _hosts("host", corosync_conf)}
     sites = _hosts("site", booth_conf)
     if "<rsc_ticket" in cib:  # otherwise the file is a package's sample

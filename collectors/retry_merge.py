@@ -8,23 +8,23 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord
 
 
-def merged(before: list[NodeRecord], now: list[NodeRecord], came: Path, folder: Path) -> list[NodeRecord]:
-    """Return the records of all nodes; the files of `came`/NODE move to `folder`/NODE."""
+def merged(before: list[NodeRecord], now: list[NodeRecord], incoming: Path, folder: Path) -> list[NodeRecord]:
+    """Move the retry's files from `incoming`/NODE to `folder`/NODE; return the merged records of all nodes."""
     records = {record.name: record for record in before}
     for record in now:
-        _drop_lesser(record, came / record.name, folder / record.name)
-        _move(came / record.name, folder / record.name)
+        _drop_lesser(record, incoming / record.name, folder / record.name)
+        _move(incoming / record.name, folder / record.name)
         earlier = records.get(record.name)
         records[record.name] = _both(earlier, record, folder / record.name) if earlier else record
     return list(records.values())
 
 
-def _drop_lesser(record: NodeRecord, came: Path, folder: Path) -> None:
-    """Remove the files that came in part again, and are shorter than the first time."""
+def _drop_lesser(record: NodeRecord, incoming: Path, folder: Path) -> None:
+    """Discard partial files of the retry that are shorter than those of the first attempt."""
     for item in record.items:
         earlier = folder / item.name
-        if not item.came and earlier.is_file() and earlier.stat().st_size > item.bytes:
-            (came / item.name).unlink(missing_ok=True)
+        if not item.was_received and earlier.is_file() and earlier.stat().st_size > item.bytes:
+            (incoming / item.name).unlink(missing_ok=True)
             item.sha256 = None
 
 
@@ -35,7 +35,7 @@ def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
     again = {item.name: item for item in now.items}
     items = {item.name: item for item in before.items} | again
     if any(item.name not in again for item in before.items if item.name == "logs"):
-        del items["logs"]  # stood for all logs; they have come, each by its name
+        del items["logs"]  # a placeholder for the logs, which now have their own records
     kept = sorted((_kept(item, folder) for item in items.values()), key=lambda item: item.name)
     state = now.state if now.state == bundle_format.COMPLETE else before.state
     settled = {item.command for item in now.items if item.bytes} | {file["path"] for file in now.left_out}
@@ -47,7 +47,7 @@ def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
 def _kept(item: ItemRecord, folder: Path) -> ItemRecord:
     """Return the record of an item; if it was not collected this time, with the size of the earlier file."""
     path = folder / item.name
-    return replace(item, bytes=path.stat().st_size) if not item.came and path.is_file() else item
+    return replace(item, bytes=path.stat().st_size) if not item.was_received and path.is_file() else item
 
 
 def _move(source: Path, folder: Path) -> None:

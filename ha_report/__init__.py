@@ -10,7 +10,7 @@ else:
 
 
 def __getattr__(name: str) -> object:
-    """Return `load`, for Python and notebooks: what it needs is heavy, and is imported when it is asked for."""
+    """Import `load` on first use, because it needs pandas, which is slow to import."""
     if name == "load":
         return __import__("ha_report.notebook", fromlist=["load"]).load
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -1,4 +1,4 @@
-"""Where the program starts, as `ha-report` and as `python -m ha_report`."""
+"""The entry point of `ha-report` and `python -m ha_report`."""
 
 import atexit
 import gc
@@ -6,7 +6,8 @@ import os
 import signal
 import sys
 
-# With Python's 700, the garbage collector looks through a million rows again and again.  A small report stays below this.
+# With the default threshold of 700, the garbage collector rescans a million rows many times.  A small report never
+# reaches this threshold.
 ROWS_BETWEEN_COLLECTIONS = 300_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
@@ -16,10 +17,10 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 def main() -> None:
     """Run the command that the user gave, and end the process."""
     statuses: list[int] = []
-    atexit.register(_leave, statuses)  # as the first, it runs last: after all threads, and the handlers of libraries
+    atexit.register(_leave, statuses)  # registered first, so it runs after all other exit handlers
     try:
         _run()
-    except KeyboardInterrupt:  # before click is there to say so, or after it
+    except KeyboardInterrupt:  # raised outside click, which would print this itself
         print("\nAborted!", file=sys.stderr)  # noqa: T201
         sys.exit(1)
     except SystemExit as end:
@@ -28,7 +29,7 @@ def main() -> None:
 
 
 def _leave(statuses: list[int]) -> None:
-    """End with the command's status, if it has one: Python would spend 3 % of a small report on freeing its objects."""
+    """Exit without the interpreter's cleanup, which takes 3 % of a small report; do nothing if there is no status."""
     for status in statuses:
         for stream in filter(None, (sys.stdout, sys.stderr)):
             stream.flush()
@@ -39,7 +40,7 @@ def _run() -> None:
     gc.set_threshold(ROWS_BETWEEN_COLLECTIONS)
     _end_on_signals_as_on_ctrl_c()
     _start_unpacking(sys.argv[1:])
-    # Here, as Ctrl-C may come during the imports.
+    # Imported here, so that Ctrl-C during the imports is handled.
     from ha_report.commands.main import main as commands  # noqa: PLC0415
     from ha_report.commands.screen import replace_unknown_characters  # noqa: PLC0415
 
@@ -54,8 +55,8 @@ def _run() -> None:
     except MemoryError:
         _print_error("out of memory. Give fewer files, or a shorter window (--from, --to).")
         sys.exit(1)
-    except OSError as problem:  # such as a full disk behind the output
-        if not isinstance(problem, BrokenPipeError):  # its reader has seen enough
+    except OSError as problem:  # such as a full disk
+        if not isinstance(problem, BrokenPipeError):  # a reader such as head may close the pipe early
             what = problem.filename or "the output could not be written"
             _print_error(f"{what}: {problem.strerror}.")
         os._exit(1)  # without another attempt to write

@@ -1,7 +1,7 @@
 """Errors that the user can fix: the message says what is wrong, then what to do.
 
-Any other exception is a bug and keeps its traceback.  A damaged line in a log is no exception: the report counts and shows it.
-`ha-report --help` lists the exit statuses.
+Any other exception is a bug and keeps its traceback.  A damaged log line raises nothing: the report counts and shows
+it.  `ha-report --help` lists the exit statuses.
 """
 
 import click
@@ -16,7 +16,7 @@ class NothingToRead(UserError):
 
 
 class NotANode(UserError):
-    """The machine that was asked for the nodes of its cluster is in none."""
+    """The host that was asked for its cluster's nodes is not a cluster node."""
 
 
 class DestinationInTheWay(UserError):
@@ -24,7 +24,7 @@ class DestinationInTheWay(UserError):
 
 
 class ReversedWindow(UserError):
-    """--from is after --to, which is a wrong command line."""
+    """--from is after --to; a usage error."""
 
     exit_code = 2
 

@@ -1,4 +1,4 @@
-"""Interpolates between known values, and counts the values before each place.
+"""Linear interpolation and rank counting for sorted positions.
 
 numpy has both, but takes many times as long to load.
 """
@@ -9,27 +9,30 @@ from itertools import accumulate
 
 
 def between(
-    places: Sequence[float], known: Sequence[float], values: Sequence[float], ends: tuple[float, float] | None = None
+    positions: Sequence[float], known: Sequence[float], values: Sequence[float], ends: tuple[float, float] | None = None
 ) -> list[float]:
-    """Return the values at `places`, interpolated from `values` at `known` places, of which there is at least one; all are in order.
+    """Interpolate linearly at `positions`, given `values` at the `known` positions; both are sorted.
 
-    `ends` are the values before the first and after the last known place; by default those of the first and the last.
+    `known` must not be empty.  `ends` are the values to use before and after the known range; they default to the first
+    and the last value.
     """
-    before, behind = ends or (values[0], values[-1])
-    found = [before] * bisect_left(places, known[0])
-    last = bisect_left(places, known[-1])
-    while (begin := len(found)) < last:  # all places between the same two known ones at a time
-        after = bisect_right(known, places[begin])
-        place, value = known[after - 1], values[after - 1]
-        slope = (values[after] - value) / (known[after] - place)
-        found += [slope * (x - place) + value for x in places[begin : bisect_left(places, known[after], begin)]]
-    found += [values[-1]] * (bisect_right(places, known[-1]) - last)
-    return found + [behind] * (len(places) - len(found))
+    before, beyond = ends or (values[0], values[-1])
+    found = [before] * bisect_left(positions, known[0])
+    last = bisect_left(positions, known[-1])
+    while (begin := len(found)) < last:  # one interval between two known positions per pass
+        after = bisect_right(known, positions[begin])
+        position, value = known[after - 1], values[after - 1]
+        slope = (values[after] - value) / (known[after] - position)
+        found += [
+            slope * (x - position) + value for x in positions[begin : bisect_left(positions, known[after], begin)]
+        ]
+    found += [values[-1]] * (bisect_right(positions, known[-1]) - last)
+    return found + [beyond] * (len(positions) - len(found))
 
 
-def before_each(places: Sequence[float], known: Iterable[float]) -> list[int]:
-    """Return how many of `known` are less than each of `places`, which are in order."""
-    steps = [0] * (len(places) + 1)
+def before_each(positions: Sequence[float], known: Iterable[float]) -> list[int]:
+    """Return, for each of the sorted `positions`, how many values of `known` are smaller."""
+    steps = [0] * (len(positions) + 1)
     for value in known:
-        steps[bisect_right(places, value)] += 1
+        steps[bisect_right(positions, value)] += 1
     return list(accumulate(steps[:-1]))

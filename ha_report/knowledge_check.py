@@ -1,4 +1,4 @@
-"""Tests a file of symptoms: its form, its examples and near misses, the names in its texts, and its expressions' speed."""
+"""Validates a symptom file: its structure, examples, near misses, placeholders and the speed of its regexes."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -20,7 +20,7 @@ from ha_report.knowledge.symptom_file import Remark, SymptomFile
 from parsers.logs.line_headers import LineReader
 from parsers.logs.message_matching import anchors_of
 
-# The names that a row's texts can have besides the groups of its expression.
+# The placeholders that a symptom's texts can use in addition to the groups of its regex.
 OF_AGENTS = frozenset("resource node nodes operation agent agent_type plug sid time_us users".split())
 OF_DAEMONS = frozenset("node writer time disk watchdog".split())
 OF_EVENTS = frozenset("writer node resource operation value reason status".split())
@@ -29,15 +29,15 @@ _GROUP_NUMBER = when_used(r"_\d+$")
 
 
 class Checked(NamedTuple):
-    """What the check of a file found."""
+    """The result of validating a symptom file."""
 
     mistakes: list[Remark]
-    notes: list[Remark]  # on what may be meant
+    notes: list[Remark]  # surprising things that may be intended
     rows: int = 0
 
 
 def check(file: SymptomFile, *, speed: bool = True) -> Checked:
-    """Return what is wrong with a file, whose rows compete with those in use; `speed` also tries long lines."""
+    """Validate a file together with the symptoms in use; `speed` also times its regexes on long lines."""
     if mistakes := file.mistakes():
         return Checked(mistakes, [])
     checked = Checked([], [], len(file.symptoms))
@@ -46,16 +46,18 @@ def check(file: SymptomFile, *, speed: bool = True) -> Checked:
             found = [*_slow(row)] if speed else []
             found = found or [*_in_id(row, built_in=file.is_built_in), *_in_examples(row), *_in_names(row)]
             notes = () if file.is_built_in else _notes(row)
-            for remarks, each in ((checked.mistakes, found), (checked.notes, notes)):
-                remarks.extend(file.remark(("symptom", number, *place), f"{row.id}: {words}") for place, words in each)
+            for remarks, messages in ((checked.mistakes, found), (checked.notes, notes)):
+                remarks.extend(
+                    file.remark(("symptom", number, *place), f"{row.id}: {words}") for place, words in messages
+                )
     return checked
 
 
 def _slow(row: Symptom) -> Iterator[tuple[Place, str]]:
     if row.regex and (line := slow_line(row.pattern, row.examples)) is not None:
         yield ("regex",), f"regex takes too long for a long line like {line!r}; avoid repetitions that overlap"
-    for number, each in enumerate(row.candidates):
-        if each.words and (line := slow_line(each.pattern, [each.example])) is not None:
+    for number, candidate in enumerate(row.candidates):
+        if candidate.words and (line := slow_line(candidate.pattern, [candidate.example])) is not None:
             yield ("candidates", number, "words"), f"words takes too long for a long line like {line!r}"
 
 
@@ -79,17 +81,18 @@ def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
     for number, line in enumerate(row.near_misses):
         if _row_for(row, line) == row.id:
             yield ("near_misses", number), "the row matches this near miss"
-    for number, each in enumerate(row.candidates):
+    for number, candidate in enumerate(row.candidates):
         first = next(
-            (other for other in row.candidates if other.words and found_words(other, [each.example])[0].holds), None
+            (other for other in row.candidates if other.words and found_words(other, [candidate.example])[0].holds),
+            None,
         )
-        if each.words and first is not each:
+        if candidate.words and first is not candidate:
             why = f"the candidate {first.say!r} comes first for" if first else "words does not match"
             yield ("candidates", number, "example"), f"{why} this example"
 
 
 def _row_for(row: Symptom, line: str) -> str | None:
-    """Return the id of the symptom that a report finds in a line, in the circumstances of `row`."""
+    """Return the id of the symptom that matches `line`, assuming the agent, operation and exit code of `row`."""
     if row.agents:
         operation, rc = next(iter(row.operations), None), next(iter(row.rcs), None)
         texts = [LineReader().read(line).message, line]
@@ -132,11 +135,11 @@ def _notes(row: Symptom) -> Iterator[tuple[Place, str]]:
 
 
 def _known_names(row: Symptom, place: Place) -> set[str]:
-    """Return the names that a text can have; those of a confirmed candidate also have the values that confirmed it."""
+    """Return the placeholders available to a text; a candidate's texts can also use the values that confirmed it."""
     groups = {*row.pattern.groupindex, *(["subject"] if row.subject else [])}
     if len(place) > 2 and isinstance(place[1], int) and place[2] in ("title", "cause", "fix"):  # noqa: PLR2004
-        each = row.candidates[place[1]]
-        groups |= {*each.pattern.groupindex, *(TESTS[each.test].names if each.test else ())}
+        candidate = row.candidates[place[1]]
+        groups |= {*candidate.pattern.groupindex, *(TESTS[candidate.test].names if candidate.test else ())}
     if row.agents:
         return {*OF_AGENTS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
     return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else {*OF_EVENTS, *groups}
@@ -146,9 +149,9 @@ def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:
     yield from ((("title",), row.title), (("cause",), row.cause))
     for key, steps in (("remedy", row.remedy), ("verify", row.verify)):
         yield from (((key, number), _text_of(step)) for number, step in enumerate(steps))
-    for at, each in enumerate(row.candidates):
-        yield from ((("candidates", at, key), getattr(each, key)) for key in ("say", "title", "cause"))
-        for key, steps in (("fix", each.fix), ("check", each.check)):
+    for at, candidate in enumerate(row.candidates):
+        yield from ((("candidates", at, key), getattr(candidate, key)) for key in ("say", "title", "cause"))
+        for key, steps in (("fix", candidate.fix), ("check", candidate.check)):
             yield from ((("candidates", at, key, number), _text_of(step)) for number, step in enumerate(steps))
 
 

@@ -7,17 +7,15 @@ from typing import Any
 try:
     import ahocorasick_rs
 except ImportError:  # it is in the extra `fast`, as distributions do not package it
-    ahocorasick_rs = None  # type: ignore[assignment]  # the functions below ask for it
+    ahocorasick_rs = None  # type: ignore[assignment]  # the functions below test for None
 
 Buffer = bytes | bytearray | memoryview
-Match = tuple[
-    int, int, int
-]  # the number of a literal in the list that was given, its first byte, and the one behind it
+Match = tuple[int, int, int]  # the literal's index, and the start and end offsets of the match
 MOST_IN_DFA = 640  # literals; the automaton for more would take too much memory
 
 
 def literal_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
-    """Return a function that finds `literals` in bytes; of two that overlap it finds the first, then the longest."""
+    """Return a function that finds `literals` in bytes; among overlapping matches the leftmost, longest one wins."""
     if ahocorasick_rs is None:
         return _finder_by_expression(literals)
     kind = ahocorasick_rs.Implementation.ContiguousNFA if len(literals) > MOST_IN_DFA else None
@@ -48,9 +46,9 @@ def _finder_by_expression(literals: Sequence[bytes]) -> Callable[[Buffer], Itera
 
 
 def _expression_of(literals: Iterable[bytes]) -> bytes:
-    """Return an expression that matches the longest of `literals`.
+    """Return a regex that matches the longest of `literals`.
 
-    Literals with the same beginning share it: that is four times as fast as a list of alternatives.
+    Common prefixes are factored out, which is four times as fast as a flat list of alternatives.
     """
     tree: dict[int, Any] = {}  # byte -> the tree of what follows; _END where a literal ends
     for literal in literals:

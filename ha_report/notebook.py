@@ -48,11 +48,11 @@ _OF_FACTS = [
 class Loaded:
     """An incident and its findings; each table is a DataFrame, with times in UTC."""
 
-    incident: Incident  # as rules see it; its archives are closed
+    incident: Incident  # the input of the diagnosis; its archives are closed
     conclusions: tuple[Finding, ...]  # the root cause first
     problems: tuple[str, ...]  # parts of the sources that could not be read
     change_rows: tuple[Change, ...] = ()  # without secrets
-    fact_rows: tuple[WordedFact, ...] = ()  # likewise
+    fact_rows: tuple[WordedFact, ...] = ()  # without secrets
 
     @cached_property
     def events(self) -> pd.DataFrame:
@@ -72,7 +72,7 @@ class Loaded:
 
     @cached_property
     def facts(self) -> pd.DataFrame:
-        """One row for each fact, in order of time; a limit that the files do not set is NaT."""
+        """One row for each fact, in chronological order; an unknown time bound is NaT."""
         rows = [_fact_row(*worded) for worded in self.fact_rows]
         timed = _timed(pd.DataFrame(rows, columns=_OF_FACTS), *_LIMITS)
         frame: pd.DataFrame = timed.astype({"lasts": bool, "count": int})
@@ -80,16 +80,16 @@ class Loaded:
 
     @cached_property
     def history(self) -> pd.DataFrame:
-        """One row for each time that a resource was in one state on a node; `to` is NaT if that lasts."""
+        """One row for each period in which a resource had one state on a node; `to` is NaT if it has not ended."""
         places = history_of(self.incident).periods.values()
-        rows = [_period_row(period) for of_resource in places for periods in of_resource.values() for period in periods]
+        rows = [_period_row(period) for by_node in places for periods in by_node.values() for period in periods]
         return _history_frame(
             rows, ["resource", "node", "state", "role", "from", "to", "exact", "why", "source", "confirmed_by"]
         )
 
     @cached_property
     def node_history(self) -> pd.DataFrame:
-        """One row for each time that a node was in one state; `to` is NaT if that lasts."""
+        """One row for each period in which a node had one state; `to` is NaT if it has not ended."""
         rows = [
             (period.node, period.state.value, utc(period.begin_us), utc(period.end_us), period.is_exact, period.source)
             for periods in history_of(self.incident).nodes.values()
@@ -100,7 +100,7 @@ class Loaded:
     @cached_property
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
-        rows = [(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(self.incident)]
+        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in placement(self.incident)]
         return _timed(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property
@@ -138,7 +138,7 @@ class Loaded:
         return _timed(frame, "first_time", "last_time")
 
     def _repr_html_(self) -> str:
-        """Return what a notebook shows."""
+        """Return the HTML summary that Jupyter displays."""
         cluster = escape(one_line(self.incident.cluster.name or "cluster"))
         findings = "".join(
             f"<li><b>{escape(finding.severity)}</b> {escape(one_line(finding.title))}</li>"
@@ -155,12 +155,11 @@ def load(
     knowledge: str | PathLike[str] | None = None,
     cluster: str | None = None,
 ) -> Loaded:
-    """Read sources of one incident: bundles, folders, logs, snapshots.
+    """Read sources of one incident: bundles, directories, logs, snapshots.
 
-    Times without a zone are in `timezone`; `begin` and `end` are as --from and --to: "14:00", "2d", ISO 8601.
-    `knowledge` is a folder with symptoms, as --knowledge.
-    `cluster` is as --cluster: the name or a node of one of several clusters in the files.
-    Raises ha_report.errors.UserError for what cannot be read.
+    Times without a zone are in `timezone`.  `begin` and `end` work like --from and --to: "14:00", "2d", ISO 8601.
+    `knowledge` is a directory of symptom files, like --knowledge.  `cluster` selects one of several clusters by its
+    name or a node, like --cluster.  Raises ha_report.errors.UserError if the sources cannot be read.
     """
     if not sources:
         raise UserError("load takes at least one source: the path of a bundle, a node's folder or a log.")
@@ -183,14 +182,14 @@ def load(
 
 
 def _masked_changes(incident: Incident) -> tuple[Change, ...]:
-    """Return the changes without secrets, and with the names of files that the other tables have."""
+    """Return the changes with secrets masked; file names are kept, so that they match the other tables."""
     changes = in_original_lines(changes_of(incident), incident.line_maps)
     masked = Mask(incident)(changes) if changes else ()
     return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
 
 
 def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
-    """Return the facts without secrets, and with the names of files that the other tables have."""
+    """Return the facts with secrets masked; file names are kept, so that they match the other tables."""
     worded = in_original_lines(all_facts(incident), incident.line_maps)
     masked = Mask(incident)(worded) if worded else ()
     return tuple(
@@ -217,7 +216,7 @@ def _history_frame(rows: Sequence[tuple[object, ...]], columns: list[str]) -> pd
 
 
 def _plain(row: Any) -> dict[str, Any]:
-    """Return a row as plain values, without going into the rows that it holds."""
+    """Return the fields of a record as a shallow dictionary."""
     return {name: getattr(row, name) for name in type(row).__annotations__}
 
 

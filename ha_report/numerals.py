@@ -10,15 +10,15 @@ _MOST_DIGITS = 30  # no program writes more
 _STEPS = re.compile(r"([^0-9]*)([0-9]*)")
 
 
-def whole_number(text: str | None, most: int = _MOST_DIGITS) -> int | None:
-    """Return a decimal number without a sign; None for any other text, and for more than `most` digits."""
-    return int(text) if text and len(text) <= most and text.isascii() and text.isdecimal() else None
+def whole_number(text: str | None, limit: int = _MOST_DIGITS) -> int | None:
+    """Return a decimal number without a sign; None for any other text, and for more than `limit` digits."""
+    return int(text) if text and len(text) <= limit and text.isascii() and text.isdecimal() else None
 
 
 def natural(name: str) -> tuple[list[tuple[str, int, str]], str]:
-    """Return a sort key that takes digits for numbers: node2 comes before node10."""
-    steps = ((word, digits.lstrip("0")) for word, digits in _STEPS.findall(name))
-    return [(word, len(digits), digits) for word, digits in steps], name
+    """Return a sort key that compares digits numerically: node2 comes before node10."""
+    parts = ((word, digits.lstrip("0")) for word, digits in _STEPS.findall(name))
+    return [(word, len(digits), digits) for word, digits in parts], name
 
 
 @lru_cache(maxsize=1024)  # a history repeats few values thousands of times

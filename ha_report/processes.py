@@ -27,9 +27,9 @@ def may_fork() -> bool:
 def map_in_processes(
     work: Callable[[Task], Result], tasks: Sequence[Task], processes: int, order: Sequence[int]
 ) -> Iterator[Result]:
-    """Yield what `work` returns for each of `tasks`, in their order; forked processes begin them in `order`.
+    """Yield the result of `work` for each task, in task order; forked workers start the tasks in `order`.
 
-    What a killed process leaves undone, as happens where memory is short, is done here.
+    If a worker is killed, for example for lack of memory, this process runs the remaining tasks.
     """
     # Only large inputs need them, and they load 25 modules.
     from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor  # noqa: PLC0415
@@ -54,7 +54,7 @@ def map_in_processes(
 
 
 def _begin_worker() -> None:
-    """Leave signals to the first process, which ends this one, and watch whether it is still there."""
+    """Leave signal handling to the parent process, and exit when the parent does."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.signal(signal.SIGHUP, signal.SIG_DFL)
@@ -64,7 +64,7 @@ def _begin_worker() -> None:
 def _end_with_first_process() -> None:
     from multiprocessing import parent_process  # noqa: PLC0415
 
-    first = parent_process()
-    if first is not None:
-        first.join()
+    parent = parent_process()
+    if parent is not None:
+        parent.join()
         os._exit(1)

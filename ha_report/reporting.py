@@ -1,4 +1,4 @@
-"""Joins the diagnosis, the report and the mask: what the files of a report on an incident show."""
+"""Diagnoses an incident, builds its report and masks the result."""
 
 from ha_report import __version__
 from ha_report.diagnosis.engine import findings_of

@@ -1,6 +1,6 @@
-"""Opens the sources that a user names: keeps what pipes bring, joins split archives, and unpacks archives.
+"""Opens the user's sources: saves piped input, joins split archives and unpacks archives.
 
-The modules for archives are imported where one is met: they load tarfile and zipfile.
+The archive modules are imported on demand, because they load tarfile and zipfile.
 """
 
 from __future__ import annotations
@@ -30,37 +30,37 @@ if TYPE_CHECKING:
     from collectors.archives.split_parts import ArchiveParts
 
 MOST_NESTED = 100  # archives inside the sources that are unpacked
-DEEPEST_NESTED = 3  # of them, inside one another
+DEEPEST_NESTED = 3  # levels of archives within archives
 STDIN = "-"  # the source that is standard input
 _MOST_REASONS = 5  # each refused link has a reason of its own
 BEYOND_LIMIT = "an archive that is not unpacked"
-_FIRST_PARTS = ("00", "01", "aa")  # how their names end
+_FIRST_PARTS = ("00", "01", "aa")  # name endings of the first part of a split archive
 
 
 @dataclass
 class Opened:
-    """A source, or an archive in one, as a folder or file that can be read."""
+    """A source or nested archive, available as a readable directory or file."""
 
     given: str
     root: Path
-    inside: str = ""  # the source that this archive lies in
+    inside: str = ""  # the source that contains this archive
     refused: list[InputFile] = field(default_factory=list)  # members of an archive that were not unpacked
     problems: list[str] = field(default_factory=list)
-    unopened: Counter[str] = field(default_factory=Counter)  # what its layout shows as unrelated, by file or folder
-    archives: dict[str, str] = field(default_factory=dict)  # why each in it is not read as a file, by its path
+    unopened: Counter[str] = field(default_factory=Counter)  # counts of unrelated files, by top-level entry
+    archives: dict[str, str] = field(default_factory=dict)  # path of a nested archive -> why it is not read as a file
     cut: str | None = None  # the file in which a damaged archive ends
 
 
 class Opener(NamedTuple):
-    """Opens sources; what it writes is in `scratch`."""
+    """Opens sources, writing temporary files to `scratch`."""
 
     scratch: Path
     progress: Callable[[str], None]
     limits: UnpackLimits
-    whole: bool = False  # also unpack what the layout of a bundle shows as unrelated
+    whole: bool = False  # also unpack files that are unrelated to the cluster
 
     def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[Opened]:
-        """Yield the sources that can be opened; add a line to `problems` for each other one."""
+        """Yield the sources that can be opened; add a message to `problems` for each that cannot."""
         split = {source: parts for source in sources if (parts := _parts(Path(source)))}
         later = {path for parts in split.values() for path in (*parts.paths[1:], *parts.after_gap)}
         for number, source in enumerate(sources):
@@ -81,22 +81,22 @@ class Opener(NamedTuple):
         return self._archive(given, parts or path, into)
 
     def nested(self, sources: Sequence[Opened]) -> list[Opened]:
-        """Unpack the archives that lie in folders and archives: sos holds what crm_report gathered."""
+        """Unpack the archives inside the sources; an sos report, for example, contains a crm_report."""
         waiting = [(source, source, Path(), 1) for source in sources if source.root.is_dir()]
         found: list[Opened] = []
         while waiting:
-            source, holder, above, depth = waiting.pop(0)
+            source, container, parent_path, depth = waiting.pop(0)
             beyond: dict[str, list[str]] = {}
-            for file, archive in _archives_in(holder):
-                name = above / file
+            for file, archive in _archives_in(container):
+                name = parent_path / file
                 if limit := _limit_at(len(found), depth):
-                    holder.archives[file] = f"{BEYOND_LIMIT}: {limit}; give it by itself"
+                    container.archives[file] = f"{BEYOND_LIMIT}: {limit}; give it by itself"
                     beyond.setdefault(limit, []).append(str(name))
                     continue
                 self.progress(f"Unpacking {Path(source.given, name)}")
                 found.append(self._archive(str(name), archive, self.scratch / "nested" / str(len(found))))
                 found[-1].inside = source.given
-                holder.archives[file] = f"an archive: its files follow as {name}/"
+                container.archives[file] = f"an archive: its files follow as {name}/"
                 waiting.append((source, found[-1], name, depth + 1))
             source.problems += [
                 f"{source.given}: {limit}; give these by themselves: {some_of(names)}"
@@ -105,7 +105,7 @@ class Opener(NamedTuple):
         return found
 
     def _archive(self, given: str, files: Path | ArchiveParts, into: Path) -> Opened:
-        """Unpack what is worth reading of an archive."""
+        """Unpack the relevant members of an archive."""
         path = files if isinstance(files, Path) else _joined(given, files, into.with_suffix(".joined"))
         archive, unopened = _chosen(path, into, self.limits, whole=self.whole)
         refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
@@ -121,7 +121,7 @@ class Opener(NamedTuple):
 
 
 def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
-    """Return a line for each of the first reasons for which members were left in an archive, with the first of them."""
+    """Return a message for each reason why members were not unpacked, naming the first such member."""
     by_reason = grouped(refused, lambda entry: entry.skipped)
     lines = []
     for reason, (first, *others) in islice(by_reason.items(), _MOST_REASONS):
@@ -142,12 +142,12 @@ def _chosen(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tup
         shutil.rmtree(into)
         return unpack(path, into, limits), Counter()
     if needed := {
-        target for link, target in archive.dangling.items() if choice.leaves(target) and choice.follows(link)
+        target for link, target in archive.dangling.items() if choice.skips(target) and choice.follows(link)
     }:
         shutil.rmtree(into)
         choice = MemberChoice(needed)
         archive = unpack(path, into, limits, choice.wants)
-    # Links that came before the layout showed are refused if what they lead to was left.
+    # Links met before the layout was recognised dangle if their targets were skipped; do not report them.
     links = (member for member in archive.refused if member.name.removeprefix("./") in archive.dangling)
     unrelated = {member for member in links if not choice.wants(member.name.removeprefix("./"))}
     unrelated |= {member for member in archive.refused if _is_unit_alias(member.name, archive, choice)}
@@ -167,17 +167,17 @@ def _limit_at(count: int, depth: int) -> str | None:
     return f"at most {MOST_NESTED} inner archives are unpacked" if count >= MOST_NESTED else None
 
 
-def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | ArchiveParts]]:
-    """Yield the archives in a folder; note its unrelated files, and the later parts of split archives."""
-    for file in files_of(holder.root, "", holder.unopened):
-        if file.unreadable or file.same_as or file.name in holder.archives:
+def _archives_in(container: Opened) -> Iterator[tuple[str, Path | ArchiveParts]]:
+    """Yield the archives in a directory; note its unrelated files, and the later parts of split archives."""
+    for file in files_of(container.root, "", container.unopened):
+        if file.unreadable or file.same_as or file.name in container.archives:
             continue
         if parts := _parts(file.path):
             for path in (*parts.paths[1:], *parts.after_gap):
-                holder.archives[str(path.relative_to(holder.root))] = f"a part of {file.path.name}"
+                container.archives[str(path.relative_to(container.root))] = f"a part of {file.path.name}"
             yield file.name, parts
             continue
-        with suppress(OSError):  # it is named when it is read
+        with suppress(OSError):  # the error is reported when the file is read
             if is_archive_file(file.path):
                 yield file.name, file.path
 
@@ -186,7 +186,7 @@ def _parts(path: Path) -> ArchiveParts | None:
     if path.name.endswith(_FIRST_PARTS):
         from collectors.archives.split_parts import parts_of  # noqa: PLC0415
 
-        with suppress(OSError):  # what cannot be read is named when it is opened
+        with suppress(OSError):  # the error is reported when the file is opened
             return parts_of(path)
     return None
 
@@ -208,23 +208,23 @@ def shown(source: str) -> str:
 
 
 def needs_scratch(source: str) -> bool:
-    """Return whether a source can only be read where a disk can be written to."""
+    """Return whether reading a source needs a temporary directory."""
     path = Path(source)
     try:
         return source == STDIN or path.is_fifo() or (path.is_file() and is_archive_file(path))
     except OSError:
-        return False  # it cannot be read, which is said of it later
+        return False  # the error is reported when the source is opened
 
 
 def _kept(source: str, into: Path) -> Path:
-    """Return the file into which all is written that a pipe brings: it is read more than once."""
+    """Save piped input to the file `into`, since it is read more than once."""
     with _piped(source) as pipe, into.open("xb") as file:
         shutil.copyfileobj(pipe, file)
     return into
 
 
 def _piped(source: str) -> BinaryIO:
-    """Open a pipe; one that nobody writes to, such as lies among the logs of some daemons, is empty and not waited for."""
+    """Open a pipe without waiting for a writer; some daemons keep an idle FIFO among their logs."""
     if source != STDIN:
         descriptor = os.open(source, os.O_RDONLY | os.O_NONBLOCK)
         os.set_blocking(descriptor, True)

@@ -1,14 +1,12 @@
-"""Reads times as hb_report and crm report take them at -f and -t.
+"""Parses the times that hb_report and crm report accept for -f and -t, and converts times and zones.
 
-    14:00   2pm   "2007/9/5 12:30"   "09sep07 2:00"   1:00      a moment, in the reader's zone
-    2d   75H   10M   1m   1Y                                    so long ago: days, hours, Minutes, months, Years
+    14:00   2pm   "2007/9/5 12:30"   "09sep07 2:00"   1:00      a time in the user's zone
+    2d   75H   10M   1m   1Y                                    days, hours, Minutes, months or Years ago
     2026-11-23T01:23:20+09:00   @1795410056   now               ISO 8601, seconds since 1970, now
 
 Source: hb_report(8) and crm(8), "report".
 
-The two ways in which times are kept: microseconds since 1970, where there are many, and datetimes in UTC.
-
-Time zones by name, and the reader's own.
+Internally, times are microseconds since 1970 in bulk data, and UTC datetimes elsewhere.
 """
 
 from __future__ import annotations
@@ -22,7 +20,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-# Expressions that only --from and --to need, and that are compiled then.
+# Not compiled here, since only --from and --to need them.
 _AGO = r"-?(?P<number>\d+)\s*(?P<unit>[YymdHhMS])"
 _CLOCK = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
 _TWO_WAYS = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
@@ -40,9 +38,9 @@ MONTHS = 12
 
 
 def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
-    """Return the moment that `text` means, aware; a time without a zone is in `zone`.
+    """Parse `text` into an aware datetime; a time without a zone is in `zone`.
 
-    A clock time without a date is the latest that is not after `now`.  Raises ValueError, in words for the user.
+    A time of day means its latest occurrence up to `now`.  Raises ValueError with a message for the user.
     """
     text = text.strip()
     local = now.astimezone(zone)
@@ -63,7 +61,7 @@ def is_time_of_day(text: str) -> bool:
 
 
 def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
-    """Return `number` units before `now`; hours and less are counted in real time, also where clocks change."""
+    """Return the time `number` units before `now`; hours and smaller units count elapsed time, also across DST."""
     from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
 
     try:
@@ -102,7 +100,7 @@ _MICROSECOND = timedelta(microseconds=1)
 
 def instant(time_us: int) -> datetime:
     """Return microseconds since 1970 as a datetime."""
-    return EPOCH + timedelta(0, 0, time_us)  # exact, as the parts of a timestamp would be, in half their time
+    return EPOCH + timedelta(0, 0, time_us)  # exact, and twice as fast as splitting a timestamp
 
 
 def utc(time_us: int | None) -> datetime | None:
@@ -116,14 +114,14 @@ def local(time_us: int | None, zone: tzinfo) -> datetime | None:
 
 
 def microseconds(time: datetime) -> int:
-    """Return a datetime, which tells its zone, as microseconds since 1970."""
+    """Return an aware datetime as microseconds since 1970."""
     return (time - EPOCH) // _MICROSECOND
 
 
 class TimeWord(str):
     """A time in a sentence: "02:01:35", with the date if `dated`.
 
-    It reads as UTC and keeps its instant, so that outputs can show it in another zone.
+    The text is in UTC by default.  The instant is kept, so that outputs can show it in another zone.
     """
 
     __slots__ = ("dated", "time_us")
@@ -131,14 +129,14 @@ class TimeWord(str):
     dated: bool
 
     def __new__(cls, time_us: int, *, dated: bool = False, zone: tzinfo = timezone.utc) -> Self:
-        """Return the time as it reads in `zone`."""
+        """Format the time in `zone`."""
         text = instant(time_us).astimezone(zone).isoformat(" ")[:19]
         word = str.__new__(cls, text if dated else text[11:])
         word.time_us, word.dated = time_us, dated
         return word
 
     def in_zone(self, zone: tzinfo) -> TimeWord:
-        """Return the same instant as it reads in `zone`."""
+        """Return the same instant formatted in `zone`."""
         return TimeWord(self.time_us, dated=self.dated, zone=zone)
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -164,7 +162,7 @@ def named_zone(name: str) -> tzinfo | None:
 
 
 def local_zone() -> tzinfo:
-    """Return the zone of the reader's own machine."""
+    """Return the time zone of this machine."""
     if not time.daylight:
         return timezone(timedelta(seconds=-time.timezone))
     from dateutil import tz  # noqa: PLC0415 - as above

@@ -1,8 +1,8 @@
-"""Texts in English that can be said in another language, too: they know what they are made of.
+"""Translatable English strings that keep their template and arguments.
 
-A rule concludes long before anybody chooses a language, and report.json stays English whatever the page speaks.
-So a Phrase is a plain English `str` for all that only reads it, and keeps its template and its words for
-`reports/text/language.py`, which looks the template up in a catalogue (as gettext does with its message ids).
+The diagnosis runs before a language is chosen, and report.json is always in English.  So a Phrase is an ordinary
+English `str` that also keeps its template and arguments (`words`).  Outputs look the template up in a catalogue, as
+gettext does with message ids.
 """
 
 from __future__ import annotations
@@ -18,19 +18,19 @@ if TYPE_CHECKING:
 _NAME = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 _KEPT = re.compile("\0(\\d+)\0")
 UNTOLD = "its {name}"
-_SENTENCE_END = "。"  # behind it no space comes
+_SENTENCE_END = "。"  # not followed by a space
 
 Translate = Callable[[str, str | None, int | None], str | None]  # template, its plural, the count -> None: not known
 
 
 class Phrase(str):
-    """A text with the template that it was made of; `{name}` stands for a word, `{name|words}` has words for want of one.
+    """A string that keeps its template; `{name}` is a placeholder, and `{name|default}` one with a default.
 
-    A word may be a Phrase itself.  `parts` are phrases and texts that follow each other, parted by `gap`.
+    `words` holds the placeholders' values, which may be Phrases.  A concatenation has `parts`, separated by `gap`.
     """
 
     __slots__ = ("gap", "number", "parts", "plural", "template", "words")
-    template: str | None  # None: it is only parts
+    template: str | None  # None for a concatenation
     plural: str | None
     number: int | None
     words: Mapping[str, Any]
@@ -38,24 +38,24 @@ class Phrase(str):
     gap: str
 
     def __new__(cls, template: str, /, **words: Any) -> Self:
-        """Return the phrase that a template makes of words."""
-        return cls._made(filled(template, words), template=template, words=words)
+        """Fill in `template` with `words`."""
+        return cls._create(filled(template, words), template=template, words=words)
 
     @classmethod
     def counted(cls, singular: str, plural: str, number: int, /, **words: Any) -> Self:
-        """Return a phrase for one or for many; `{count}` is the number."""
+        """Return the singular or plural phrase, depending on `number`, which fills `{count}`."""
         words = {"count": f"{number:,}"} | words
         text = filled(singular if number == 1 else plural, words)
-        return cls._made(text, template=singular, plural=plural, number=number, words=words)
+        return cls._create(text, template=singular, plural=plural, number=number, words=words)
 
     @classmethod
     def joined(cls, parts: Iterable[str], gap: str = " ") -> Self:
-        """Return phrases one behind the other, less those that are empty."""
+        """Join the non-empty `parts` with `gap`."""
         kept = tuple(part for part in parts if part)
-        return cls._made(gap.join(kept), parts=kept, gap=gap)
+        return cls._create(gap.join(kept), parts=kept, gap=gap)
 
     @classmethod
-    def _made(
+    def _create(
         cls,
         text: str,
         *,
@@ -66,11 +66,11 @@ class Phrase(str):
         parts: tuple[str, ...] = (),
         gap: str = "",
     ) -> Self:
-        made = str.__new__(cls, text)
-        made.template, made.plural, made.number = template, plural, number
-        made.words = {} if words is None else words
-        made.parts, made.gap = parts, gap
-        return made
+        phrase = str.__new__(cls, text)
+        phrase.template, phrase.plural, phrase.number = template, plural, number
+        phrase.words = {} if words is None else words
+        phrase.parts, phrase.gap = parts, gap
+        return phrase
 
     def __add__(self, other: str) -> Phrase:
         return Phrase.joined((self, other), "")
@@ -83,7 +83,7 @@ class Phrase(str):
 
 
 def with_words(text: str, change: Callable[[str], str]) -> str:
-    """Return a text with `change` applied to each of its words that is no Phrase; the same object if nothing changes."""
+    """Apply `change` to each plain string in a phrase, recursively; return the same object if nothing changes."""
     if not isinstance(text, Phrase):
         return change(text)
     if text.template is None:
@@ -99,7 +99,7 @@ def with_words(text: str, change: Callable[[str], str]) -> str:
 
 
 def words_in(texts: Iterable[object]) -> list[str]:
-    """Return the words of some texts that are no Phrases."""
+    """Return the plain strings in `texts`, including the arguments of nested phrases."""
     words: list[str] = []
     for text in texts:
         if isinstance(text, Phrase):
@@ -110,16 +110,16 @@ def words_in(texts: Iterable[object]) -> list[str]:
 
 
 def _again(text: str, known: Mapping[str, Any]) -> Phrase:
-    """Return a phrase that another process had made."""
-    return Phrase._made(text, **known)  # noqa: SLF001 -- what pickle calls has to stand outside the class
+    """Rebuild a pickled phrase."""
+    return Phrase._create(text, **known)  # noqa: SLF001 -- pickle needs a module-level function
 
 
 class Piece(NamedTuple):
-    """A part of a text."""
+    """A part of a translated text."""
 
     text: str
-    known: bool  # it is in the language that was asked for
-    gap: str  # between the part before and this one
+    known: bool  # a translation exists, or none is needed
+    gap: str  # the separator before this part
 
 
 def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
@@ -136,12 +136,12 @@ def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
 
 
 def gap_behind(before: str, piece: Piece) -> str:
-    """Return what stands between a text and the piece that follows: behind a Japanese full stop nothing."""
+    """Return the separator between `before` and `piece`; there is none after a Japanese full stop."""
     return "" if not before or before.endswith(_SENTENCE_END) else piece.gap
 
 
 def translated(text: str, translate: Translate) -> str:
-    """Return a text in another language, what cannot be said in it as it is."""
+    """Translate a text; parts without a translation stay in English."""
     whole = ""
     for piece in pieces(text, translate):
         whole += gap_behind(whole, piece) + piece.text
@@ -155,39 +155,39 @@ def _said(template: str, words: Mapping[str, Any], translate: Translate) -> str:
     return filled(template, translated_words, translate(UNTOLD, None, None) or UNTOLD)
 
 
-def filled(template: str, words: Mapping[str, Any], untold: str = UNTOLD) -> str:
-    """Return a template with its words put in; what stands in a word is never taken for a name."""
+def filled(template: str, words: Mapping[str, Any], fallback: str = UNTOLD) -> str:
+    """Fill in the placeholders of a template; braces inside the values are not expanded."""
     if "{" not in template:
         return template
     if "|" not in template:
         pieces = [*_cut(template)]
-        pieces[1::2] = [_word(name, None, words, untold)[0] for name in pieces[1::2]]
+        pieces[1::2] = [_word(name, None, words, fallback)[0] for name in pieces[1::2]]
         return "".join(pieces)
-    kept: list[tuple[str, bool]] = []  # texts, and whether they are of the template and may hold others
+    kept: list[tuple[str, bool]] = []  # each value, and whether it is a default that may contain placeholders
 
     def keep(found: re.Match[str]) -> str:
-        kept.append(_word(found[1], found[2], words, untold))
+        kept.append(_word(found[1], found[2], words, fallback))
         return f"\0{len(kept) - 1}\0"
 
     while _NAME.search(template):
         template = _NAME.sub(keep, template)
     text = _opened(template, kept)
-    # Where nothing stands for a name, the spaces around it meet.
+    # An empty default leaves two spaces in a row.
     return re.sub(" +", " ", text).rstrip() if ("", True) in kept else text
 
 
 @lru_cache(maxsize=1024)
 def _cut(template: str) -> tuple[str, ...]:
-    """Return the texts of a template without alternatives, and behind each but the last a name."""
-    pieces = _NAME.split(template)  # two groups: each name is followed by what stands in for it, which is nothing
+    """Split a template without defaults into alternating literal texts and placeholder names."""
+    pieces = _NAME.split(template)  # triples of text, name and default; the default is always None here
     return tuple(piece for number, piece in enumerate(pieces) if number % 3 < 2)  # noqa: PLR2004 -- see above
 
 
-def _word(name: str, instead: str | None, words: Mapping[str, Any], untold: str) -> tuple[str, bool]:
+def _word(name: str, default: str | None, words: Mapping[str, Any], fallback: str) -> tuple[str, bool]:
     word = words.get(name)
-    if word or (word is not None and instead is None):
+    if word or (word is not None and default is None):
         return str(word), False
-    return (instead, True) if instead is not None else (untold.replace("{name}", name), False)
+    return (default, True) if default is not None else (fallback.replace("{name}", name), False)
 
 
 def _opened(text: str, kept: list[tuple[str, bool]]) -> str:

@@ -1,7 +1,7 @@
-"""What the paths in the bundles of known collectors are.
+"""Classifies the paths in the bundles of known collectors.
 
-sos and supportconfig gather a whole machine: thousands of files, of which some dozens are about the cluster.  A path that
-no row names was not written by the collector, and is recognised by its content.
+sos and supportconfig collect thousands of files, of which a few dozen concern the cluster.  A path that matches no row
+was not written by the collector, and is recognised by its content.
 
 Sources: sos/report/plugins/ (pacemaker, corosync, logs, networking, process and others; `_mangle_command` and
 `_collect_tailed_files` in __init__.py) and sos/collector/__init__.py of sos; bin/supportconfig and bin/supportconfig.rc of
@@ -14,11 +14,11 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cached_property
 
-# What a path or section is: one of these, or the format of a document that parsers.documents reads.
+# The kind of a path or section: one of these constants, or the name of a document format.
 BY_CONTENT = "by content"  # a status, a configuration or several things, whose format depends on the version
 LOG = "log"  # nothing but lines of logs
-# What the collector's commands printed, or a file that it wrote or copied; its format is told by its content.  It is no
-# log: "Unit booth.service could not be found" answers a question of the collector, and did not happen in the incident.
+# A command output or a copied file, whose format is detected from its content.  It is not a log: "Unit booth.service
+# could not be found" answers the collector's query, and is not an event of the incident.
 OUTPUT = "output"
 SECTIONS = "sections"  # outputs of commands below headings, without a log
 HOST = "hostname"
@@ -27,7 +27,7 @@ UNRELATED = "unrelated"  # not about the cluster, and not opened
 UNITS = "system-units"  # a link among these files is an alias or a mask, and is not followed
 NO_FORMATS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
 
-Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
+Rows = tuple[tuple[str, str], ...]  # pairs of a full-path regex and a kind; the first match wins
 
 
 @dataclass(eq=False)
@@ -35,16 +35,16 @@ class Layout:
     """The layout of a collector's bundles."""
 
     name: str
-    marker: str  # regex for a name in the bundle's folder, or in that of a node, that only this collector writes
+    marker: str  # regex for a file name, in the bundle's or a node's directory, that is unique to this collector
     example: str  # a path with such a name
     paths: Rows = ()
-    # If it gathers one node: regexes for the file that names it, and the name in it.
+    # For single-node collectors: regexes for the file with the host name, and for the name in that file.
     node: tuple[str, str] | None = None
-    folder: str | None = None  # regex for the name that it gives its folder
-    signs: tuple[str, ...] = ()  # other folders in its folder, which in an archive can come before the marker
+    folder: str | None = None  # regex for the name of the bundle's directory
+    signs: tuple[str, ...] = ()  # top-level directories that may precede the marker in an archive
 
     def kind_of(self, path: str) -> str:
-        """Return what a path in the bundle's folder is."""
+        """Return the kind of a path relative to the bundle's directory."""
         return _kind(self._regex, self.paths, path)
 
     @cached_property
@@ -105,15 +105,15 @@ _SOS: Rows = (
     (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
-    # Of a file or an output that is too large, the end is kept here, and a link stands in its place.
+    # sos stores the tail of an oversized file or output here, and links to it.
     (r"sos_strings/(?:logs|pacemaker|corosync|cluster|cman)/.*", LOG),
-    # Any other name there can be a log of the cluster: sos takes the files that rsyslog, corosync and Pacemaker are set to.
+    # Any other file there may be a cluster log: sos collects the logs configured for rsyslog, corosync and Pacemaker.
     (r"var/log/(?:alternatives|apport|auth|boot|btmp|cloud-init|cron|dnf|dpkg|hawkey|lastlog|mail|rpmpkgs|secure|ubuntu-|wtmp|Xorg|yum)[^/]*", UNRELATED),
     (r"var/log/(?:[^/]+|(?:pacemaker|corosync|cluster|pcsd)/.*)", BY_CONTENT),
     (rf"var/log/(?:(?:{_SERVICES})/.*|(?:nginx|apache2|httpd[^/]*)/[^/]*error[^/]*|squid/cache[^/]*)|var/lib/pgsql/.*/(?:pg_)?log/.*", LOG),
     (r"(?!etc/|usr/|sos_).*/(?:(?:pacemaker|corosync|cluster)\.log|ha-log|ha-debug|messages|syslog)(?:[-.]\d[^/]*)?", LOG),
     (r"(?:boot|dev|etc|home|lib|lib64|opt|proc|root|run|snap|srv|sys|usr|var|sos_[a-z]+)(?:/.*|\.tgz|\.tar[^/]*)?", UNRELATED),
-    # Its version, and links to outputs in sos_commands.
+    # The version of sos, and links to outputs in sos_commands.
     (r"version\.txt|environment|chkconfig|dmidecode|free|installed-snaps|ip_addr|ip_route|java|last|lsb-release|lsmod|lspci|mount|root-symlinks|route|rpm-Va|uptime|vgdisplay", UNRELATED),
 )  # fmt: skip
 
@@ -128,7 +128,7 @@ _SUPPORTCONFIG: Rows = (
         SECTIONS,
     ),
     (r"(?:crash|dns|email|samba|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
-    (r"etc\.txt", UNITS),  # has their drop-ins
+    (r"etc\.txt", UNITS),  # contains the units' drop-ins
     (r"pam\.txt", "system-passwd"),
     (r"sar/sar\d+", "system-sar"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
@@ -144,7 +144,7 @@ _OWN: Rows = (
     (r"[^/]+/permissions\.txt", "system-listing"),
     *_OUTPUTS,
 )
-# The scheduler's graphs as pictures, the number of its last input, and the script that gathered.
+# Skip the images of transition graphs, the scheduler's sequence numbers, and the collector script.
 _REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED), *_OUTPUTS)
 
 # Tried in order, the most specific first.
@@ -158,7 +158,8 @@ LAYOUTS = (
     Layout("hb_report", r"ha-log\.txt|analysis\.txt|hb_uuid\.txt", "node01/ha-log.txt", _REPORTS),
 )  # fmt: skip
 
-# The sections of supportconfig's files, by the line below the heading: a command without its folder, or the path of a file.
+# The sections of supportconfig's files, by the line below the heading: a command without its directory, or the path of
+# a file.
 _SECTIONS: Rows = (
     (r".* - File not found", UNRELATED),
     (
@@ -198,19 +199,19 @@ _SECTIONS: Rows = (
     (r"journalctl --no-pager --list-boot|last -wxF .*", "system-boots"),
     (rf"/etc/(?:{_CONFIGURED})(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"/var/log/zypp/history(?: - Last \d+ Lines)?", "system-package-log"),
-    # Also the logs, which are read as such, and the earlier configurations (cib-7.raw), which are no longer true.
+    # This includes logs, which are read separately, and outdated configurations (cib-7.raw).
     (r".*", UNRELATED),
 )
 
 
 def layout_of(names: Collection[str]) -> Layout | None:
-    """Return the layout of a folder in which there are these names; None if no known collector wrote them."""
+    """Return the layout of a directory with these entries; None if no known collector wrote it."""
     text = "\n".join(names)
     return next((row for row in LAYOUTS if re.search(f"^(?:{row.marker})$", text, re.MULTILINE)), None)
 
 
 def kind_of_section(title: str) -> str:
-    """Return what a section of supportconfig is; `title` is its first line, such as "# /usr/sbin/crm_mon -r -1"."""
+    """Return the kind of a supportconfig section; `title` is its first line, such as "# /usr/sbin/crm_mon -r -1"."""
     if not title.startswith("# "):
         return BY_CONTENT
     return _kind(_one_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip()))

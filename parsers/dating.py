@@ -1,4 +1,4 @@
-"""Decides the year and the zone of each file of a bundle, and says what of that is guessed or corrected."""
+"""Determines the year and time zone of each file, and adds notes about guesses and corrections."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -19,22 +19,22 @@ from parsers.logs.year_and_zone import Clues, DatedLog, Dating
 from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_beside_lines, year_in_first_lines, years_of
 from parsers.logs.zone_alignment import Alignment, alignments
 
-_LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
+_LATER = 30 * DAY  # how long other logs may continue after a log whose year is known
 _QUARTER_US = QUARTER_S * SECOND
 _FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
 
 
 @dataclass(eq=False)
 class DatedFile:
-    """A file with the zone of its times; a log also with their year."""
+    """A file with its time zone and, for a log, its year."""
 
     file: BundleFile
     zone: tzinfo
-    has_clue: bool = False  # to its zone, in any file
+    has_clue: bool = False  # some file indicates its zone
     quoted: QuotedYear | None = None
     log: DatedLog | None = None
     events: list[Event] = field(default_factory=list)
-    is_after_repeat: bool = False  # the logs end in the second pass of the hour that autumn repeats
+    is_after_repeat: bool = False  # the logs end in the repeated hour after daylight saving time ends
 
     @property
     def document_zone(self) -> tzinfo:
@@ -43,7 +43,7 @@ class DatedFile:
 
 
 class BundleDates:
-    """Dates all files: the user's zone counts first, then the clues in a file, its node and the bundle, then `local`."""
+    """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local`."""
 
     def __init__(
         self, files: Sequence[BundleFile], chosen: tzinfo | None, local: tzinfo, aliases: Mapping[str, str]
@@ -57,7 +57,7 @@ class BundleDates:
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
 
     def date(self, readings: Readings, read_whole: Callable[[BundleFile], None]) -> None:
-        """Date all files, and add the notes on that to `readings`; `read_whole` reads a log again."""
+        """Date all files and add the resulting notes to `readings`; `read_whole` re-reads a log completely."""
         self._gather_clues()
         for dated in self.files:
             zone = next(filter(None, (clues.zone() for clues in self._clues_for(dated))), None)
@@ -72,7 +72,7 @@ class BundleDates:
         is_after_repeat = any(dated.log and dated.log.ends_in_second_pass() for dated in self._logs)
         for dated in self.files:
             dated.is_after_repeat = is_after_repeat
-        self._name_guessed_year(readings)
+        self._note_guessed_year(readings)
         _name_doubtful_dates([dated.file for dated in self._logs], readings)
 
     def _gather_clues(self) -> None:
@@ -97,7 +97,7 @@ class BundleDates:
         return dated.file.clues, self._by_node[dated.file.input.node], self._all
 
     def collected_us(self, dated: DatedFile) -> int:
-        """Return when a file was gathered, or a little earlier, as a naive time."""
+        """Return when a file was collected, or a little earlier, as a naive time."""
         if dates := next((clues.dates for clues in self._clues_for(dated) if clues.dates), None):
             return max(dates)
         modified_us = dated.file.modified_us()
@@ -116,7 +116,7 @@ class BundleDates:
             dated.events = dated.log.events() if dated.log else []
 
     def _follow_clock_change(self) -> list[str]:
-        """Give the files a zone with summer time, if a log shows its change and the zone that they have does not know it."""
+        """Switch to a zone with daylight saving time if a log shows a transition that the current zone lacks."""
         change = None if self._chosen else next(self._clock_changes(), None)
         if change is None:
             return []
@@ -153,7 +153,7 @@ class BundleDates:
         )
 
     def _align_nodes(self) -> list[str]:
-        """Move the times of nodes whose zone nothing shows, if they differ from those of their peers by a zone."""
+        """Shift the times of nodes with an unknown zone if they differ from their peers' by a zone offset."""
         hosts = {
             self._aliases.get(host, host) for dated in self._logs if dated.file.log for host in dated.file.log.hosts
         }
@@ -176,7 +176,7 @@ class BundleDates:
         return [_aligned(moved) for moved in found]
 
     def _move_zones(self) -> None:
-        """Give the files of moved nodes the zone that they turned out to be in, for their statuses."""
+        """Update the zone of the shifted nodes' files, so that their statuses are shifted too."""
         for dated in self.files:
             if shift_us := self._shifts.get(dated.file.input.node or ""):
                 offset = instant(self._last_time(dated.file.input.node)).astimezone(dated.zone).utcoffset()
@@ -193,7 +193,7 @@ class BundleDates:
         return nodes
 
     def _was_clock_set(self, node: str) -> bool:
-        """Return whether a log of the node goes back in time: then only a part of it is off."""
+        """Return whether a log of the node jumps backwards; then only part of its times are wrong."""
         logs = (
             [event.time_us for event in dated.events if event.writer == node and event.time_us] for dated in self._logs
         )
@@ -203,7 +203,7 @@ class BundleDates:
         lasts = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
         return max((event.time_us or 0 for event in lasts), default=0)
 
-    def _name_guessed_year(self, readings: Readings) -> None:
+    def _note_guessed_year(self, readings: Readings) -> None:
         if not self._all.dates and any(dated.file.log and not all(dated.file.log.dated) for dated in self._logs):
             readings.caveats.append(Phrase("the year is a guess"))
             readings.notes.append(
@@ -218,10 +218,10 @@ def _name_doubtful_dates(files: Sequence[BundleFile], readings: Readings) -> Non
         Phrase(
             '{file}: dates such as "{written}" can be read in two ways; this one is taken as {day}. '
             "If that is wrong, export the times in ISO 8601.",
-            file=file.found.name, written=two_ways[0], day=two_ways[1],
+            file=file.found.name, written=ambiguous_date[0], day=ambiguous_date[1],
         )
         for file in files
-        if file.restored and file.input.events and (two_ways := file.restored.export.two_ways)
+        if file.restored and file.input.events and (ambiguous_date := file.restored.export.two_ways)
     ]  # fmt: skip
     if notes:
         readings.caveats.append(Phrase("day and month may be swapped"))
@@ -238,9 +238,9 @@ def _jumps_in(dated: DatedFile) -> Iterable[tuple[int, int]]:
 
 
 def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockChange]:
-    """Return the changes that explain a jump and fit the clues, that of the zone nearest to the file's first."""
+    """Return the DST transitions that explain a jump, sorted by how close their zone is to the file's."""
     offset, later = (instant(time_us).replace(tzinfo=dated.zone).utcoffset() for time_us in (before_us, after_us + DAY))
-    if offset is None or offset != later:  # the user's own zone changes then
+    if offset is None or offset != later:  # the file's zone already has a transition at that time
         return []
     changes = [
         change for change in changes_between(before_us, after_us) if offset in change.offsets or not dated.has_clue

@@ -28,11 +28,11 @@ from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
 
-_MOST_EMPTY = 5_000_000  # empty lines before all sections of one file; a real one has some hundred thousand
+_MOST_EMPTY = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
 # show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
 LONGEST = 8192
-LARGEST = 64 << 20  # bytes that are read; real ones have some kilobytes
+LARGEST = 64 << 20  # bytes that are read; real ones have a few kilobytes
 
 Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
@@ -59,7 +59,7 @@ def read_document(
     """
     document, time = ParsedDocument(), NodeTime(zone, collected_us)
     if known_format == CLUSTER_STOPPED:
-        return document  # be it text, or XML that ends early
+        return document  # whether text or truncated XML
     if known_format in XML_READ:
         _read_xml(data, known_format, file, zone, document)
         return document
@@ -82,7 +82,7 @@ def _is_cut_off(text: str, known_format: str | None) -> bool:
 
 
 def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
-    """Yield each section that is about the cluster, with empty lines in place of the text before it, and what it is."""
+    """Yield the text and kind of each relevant section, padded with empty lines to keep the line numbers."""
     headings = list(HEADING.finditer(text))
     ends = [*[found.start() for found in headings[1:]], len(text)]
     lines, counted, empty, has_units = 0, 0, 0, False
@@ -133,7 +133,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
 
 
 def _of_the_system(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
-    """Return the packages in a list of versions, or the mounts that stand below the output of df."""
+    """Return the packages in a list of versions, or the mounts that appear below the output of df."""
     if isinstance(facts, VersionFacts):
         found = tables.packages(facts)
     else:

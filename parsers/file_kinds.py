@@ -1,4 +1,4 @@
-"""Recognises the files of a bundle, and says how each is to be read."""
+"""Recognises the files of a bundle, and decides how to read each one."""
 
 import re
 from collections.abc import Sequence
@@ -46,7 +46,7 @@ _ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date"
 
 @dataclass(eq=False)
 class BundleFile:
-    """A file that is being read, and what is known of it so far."""
+    """The state of a file while it is being read."""
 
     found: FoundFile
     input: InputFile  # its entry in the report
@@ -58,11 +58,11 @@ class BundleFile:
     restored: RestoredText | None = None  # its text, if the file is not plain text
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
     is_journal: bool = False  # it is a binary journal, and its text is journalctl's
-    journal_damage: str | None = None  # why that text is not all of it
+    journal_damage: str | None = None  # why the journal was converted only in part
 
     @property
     def is_document(self) -> bool:
-        """Whether it contains a snapshot or facts; a log of supportconfig only looks so, by its headings."""
+        """Whether it contains a snapshot or facts; supportconfig's logs do not count, despite their section headings."""
         if self.input.format in SYSTEM_READERS:
             return True
         return self.found.kind != bundle_layouts.LOG and (
@@ -71,7 +71,7 @@ class BundleFile:
 
     @property
     def host_folder(self) -> str | None:
-        """The folder of a file about a single host, such as its addresses: only the folder names the host."""
+        """The parent directory of a per-host output such as `ip addr`, which does not name its host."""
         return self.found.folders[-1] if self.input.format in _ABOUT_ITS_HOST and self.found.folders else None
 
     @property
@@ -95,9 +95,9 @@ class BundleFile:
 
 
 def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
-    """Return a file with its format, as far as its beginning shows it, and the reason if it is not read.
+    """Detect a file's format from its beginning, or record why it is skipped.
 
-    If its text has to be restored, that is written to the folder `scratch`.
+    Text that needs conversion (from UTF-16, mail, JSON and so on) is written to the directory `scratch`.
     """
     file = BundleFile(found, InputFile(path=found.name))
     reason = found.unreadable or (f"the same file as {found.same_as}" if found.same_as else None)
@@ -120,7 +120,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         file.head = read_head(text)[0].decode("utf-8", "replace")
         return None
     reason = OWN_REPORT if reason is None and is_own_report(head) else reason
-    # The pages and JSON in a service's configuration, which our collector gives a title, are not its form.
+    # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
     may_have_form = head and reason in (None, BINARY) and not head.startswith(TITLE)
     if scratch and may_have_form and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
@@ -131,7 +131,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
 
 
 def _recognise(file: BundleFile) -> None:
-    """Set the format of a text: the one that its layout names, else by its content."""
+    """Set a text file's format from the bundle layout, or else from its content."""
     kind = file.found.kind
     if kind in (bundle_layouts.BY_CONTENT, bundle_layouts.OUTPUT):
         kind = system_format(file.head) or kind
@@ -150,7 +150,7 @@ def _recognise(file: BundleFile) -> None:
     elif file.input.format is not None:
         file.has_snapshot = file.input.format != CLUSTER_CONF
     elif is_json(file.head) and formats_in(file.head, (MANIFEST,)):
-        file.input.format = MANIFEST  # it quotes the errors of commands, which are no lines of a log
+        file.input.format = MANIFEST  # it quotes command errors, which are not log lines
     elif is_json(file.head):
         file.input.skipped = "JSON: neither a log nor an output of crm_mon"
     else:
@@ -172,19 +172,19 @@ def skip_own_reports(files: Sequence[BundleFile]) -> None:
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
-    """Set the node that the layout of a bundle shows; return notes on the programs that collected them."""
-    of_one_node: dict[Bundle, list[BundleFile]] = {}
+    """Assign nodes to files from the bundle layout; return notes that name the collecting programs."""
+    single_node_bundles: dict[Bundle, list[BundleFile]] = {}
     others: set[bundle_layouts.Layout] = set()
     for file in files:
         bundle = next((bundle for bundle in reversed(file.found.bundles) if bundle.layout.node), None)
         if bundle is not None:
-            of_one_node.setdefault(bundle, []).append(file)
+            single_node_bundles.setdefault(bundle, []).append(file)
         else:
             others.update(bundle.layout for bundle in file.found.bundles)
     notes = [f"{name}: gathered by {layout.name}" for layout in bundle_layouts.LAYOUTS if layout in others][:1]
-    for bundle, own_files in of_one_node.items():
-        node = _node_of(bundle.layout, own_files)
-        for file in own_files:
+    for bundle, bundle_files in single_node_bundles.items():
+        node = _node_of(bundle.layout, bundle_files)
+        for file in bundle_files:
             file.layout_node = node
         notes.append(f"{Path(name, bundle.folder)}: gathered by {bundle.layout.name}" + (f" on {node}" if node else ""))
     return notes
@@ -197,9 +197,9 @@ def _node_of(layout: bundle_layouts.Layout, files: Sequence[BundleFile]) -> str 
 
 
 def drop_answers(file: BundleFile, log: ParsedLog) -> None:
-    """Keep of a collector's output only the lines that it quotes from a log, which have a time.
+    """Drop the events without a timestamp from command outputs: they answer the collector, and were not logged.
 
-    A status is an exception: what it says is about the cluster.
+    Cluster statuses are exempt, since their messages are about the cluster.
     """
     if file.found.kind == bundle_layouts.OUTPUT and not file.has_snapshot:
         log.keep([index for index, time_us in enumerate(log.times) if time_us is not None])
@@ -214,7 +214,7 @@ def drop_answers(file: BundleFile, log: ParsedLog) -> None:
 
 
 def name_log_format(file: BundleFile) -> None:
-    """Name the format of a file that was read as a log, which it may not be."""
+    """Set the final format of a file that was tentatively read as a log."""
     entry = file.input
     if file.journal_form:
         entry.format = file.journal_form

@@ -49,10 +49,10 @@ class ReadOptions(NamedTuple):
     """What to read, and how."""
 
     window: Window = ALL_TIMES  # the times that the report covers
-    jobs: int = 1  # processes that share the work if there is much
-    scratch: Path | None = None  # folder for texts that have to be restored; None: only plain text is read
+    jobs: int = 1  # worker processes for large inputs
+    scratch: Path | None = None  # directory for texts that have to be restored; None: only plain text is read
     on_read: OnRead = ignore_progress
-    converts_journals: bool = True  # binary ones, with journalctl
+    converts_journals: bool = True  # convert binary journals with journalctl
 
 
 _USUAL = ReadOptions()
@@ -64,14 +64,14 @@ def read(
     local: tzinfo,
     options: ReadOptions = _USUAL,
 ) -> Readings:
-    """Return the content of all `sources`: pairs of a folder or file, and the name to put before its files.
+    """Return the content of all `sources`: pairs of a directory or file, and the name to put before its files.
 
     Events outside the window of `options` may be missing, and so may the content of files that lie outside.
 
     `zone` is the user's choice for times without a zone.  If it is None, the files' own clues show the zone, and
     without clues it is `local`.
 
-    Lines can be quoted for as long as the folder `options.scratch` exists.
+    Lines can be quoted for as long as the directory `options.scratch` exists.
     """
     files, notes = _recognise_files(sources, options)
     window = ReadWindow(options.window.begin_us, options.window.end_us, zone)
@@ -191,7 +191,7 @@ def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:
 
 
 def _by_log(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
-    """Return the files of each rotated log, from the oldest on; any other file by itself."""
+    """Group the rotated files of each log, oldest first; any other file forms a group of one."""
     groups: dict[object, list[DatedFile]] = defaultdict(list)
     for dated in files:
         found = dated.file.found
@@ -201,7 +201,7 @@ def _by_log(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
 
 
 def _add_content(dated: DatedFile, repeated: set[Source], collected_us: int, readings: Readings) -> None:
-    """Add the content of a file to `readings`, but for the `repeated` lines."""
+    """Add the content of a file to `readings`, except the `repeated` lines."""
     file = dated.file
     if file.input.skipped is not None and file.log is None:
         return
@@ -243,7 +243,7 @@ def _add_sudo_commands(dated: DatedFile, collected_us: int, aliases: Mapping[str
 
 
 def _is_foreign(file: BundleFile, log: ParsedLog) -> bool:
-    """Return whether a file is a log that says nothing of a cluster, as far as it was read."""
+    """Return whether a file is a completely read log without any cluster message."""
     is_log = log.first is not None and not file.is_document
     return is_log and log.section is None and not (log.event_fields or log.programs or file.input.format == "date")
 
@@ -270,9 +270,9 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
 
 
 def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
-    """Set the time of facts to the latest time of a snapshot or date in the same folder.
+    """Set the time of facts to the latest time of a snapshot or date in the same directory.
 
-    An input of the scheduler has its own time: its folder has the configurations of months.
+    A scheduler input keeps its own time, since its directory may span months.
     """
     folders = {file.found.name: file.found.folders for file in files}
     times = [
@@ -287,14 +287,14 @@ def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
     latest: dict[tuple[str, ...], int] = {}
     for folder, time_us in times:
         latest[folder] = max(time_us, latest.get(folder, time_us))
-    decided = {snapshot.file: snapshot.time_us for snapshot in readings.snapshots if snapshot.file in readings.cibs}
+    cib_times = {snapshot.file: snapshot.time_us for snapshot in readings.snapshots if snapshot.file in readings.cibs}
     readings.facts = [
-        facts._replace(time_us=decided.get(facts.file) or latest.get(folders[facts.file])) for facts in readings.facts
+        facts._replace(time_us=cib_times.get(facts.file) or latest.get(folders[facts.file])) for facts in readings.facts
     ]
 
 
 def _name_nodes_of_facts(files: Iterable[BundleFile], readings: Readings) -> None:
-    """Set the node of facts in a folder that is named after a node which no log knows, but a status does."""
+    """Assign facts to the node that their directory is named after, if only a status mentions that node."""
     known = Counter(node.name for snapshot in readings.snapshots for node in snapshot.nodes)
     nodes = {file.found.name: file_node(file.found.folders, None, known) for file in files}
     readings.facts = [facts._replace(node=facts.node or nodes[facts.file]) for facts in readings.facts]

@@ -1,4 +1,4 @@
-"""The reader of each format of a text.  Readers are named, and loaded at their first use: a bundle needs few of them."""
+"""Maps each text format to its reader.  Readers are imported on first use, since a bundle needs few of them."""
 
 from collections.abc import Callable, Sequence
 from importlib import import_module
@@ -10,9 +10,9 @@ from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXTS, formats_in
 
 PACKAGE_LOG = "system-package-log"
-TITLE = b"# ha-report: "  # and the name of the format, in the first line of a file that our collector wrote
+TITLE = b"# ha-report: "  # followed by the format's name, in the first line of our collector's files
 READERS = {row.format: row.reader for row in TEXTS}
-# Of files on a node's system.  Few can be told by their content: the layout of a bundle names them, or their TITLE.
+# Formats of operating system files.  Most are identified by the bundle layout or their TITLE, not by their content.
 SYSTEM_READERS = {
     PACKAGE_LOG: "system.package_logs.read",
     "system-sudo-log": "system.sudo_lines.read",
@@ -41,7 +41,7 @@ SYSTEM_READERS = {
 }
 # The readers of these also take the node's time.
 WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
-# These outputs also count where they stand in a log, or below an output of another format.
+# These outputs are also read when pasted into a log or below another output.
 _PASTED = ("drbd", "open-files", "processes", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
@@ -55,20 +55,20 @@ _FIRST_LINE = when_used(
 
 
 def reader_of(text_format: str) -> Callable[..., Any]:
-    """Return the function that makes facts, or a snapshot, of the lines of a text and the name of its file."""
+    """Return the reader of a format: a function from lines and a file name to facts or a snapshot."""
     module, _, function = (READERS.get(text_format) or SYSTEM_READERS[text_format]).rpartition(".")
     reader: Callable[..., Any] = getattr(import_module(f"parsers.{module}"), function)
     return reader
 
 
 def system_format(head: str) -> str | None:
-    """Return the format that the first line of a text shows, if it is one of a node's system."""
+    """Return the operating system format that a text's first line indicates, if any."""
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
     name = match and (f"system-{match['name']}" if match["name"] else PACKAGE_LOG)
     return name if name in SYSTEM_READERS else None
 
 
 def pasted_outputs(lines: Sequence[str], head: str, file: str, known_format: str | None = None) -> list[MachineFacts]:
-    """Return the facts of outputs that stand in a text of another format, such as `known_format`."""
+    """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
     found = [reader_of(name)(lines, file) for name in formats_in(head, _PASTED) if name != known_format]
     return [facts for facts in found if any(facts)]

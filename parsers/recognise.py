@@ -31,7 +31,7 @@ class ContentRow(NamedTuple):
     regex: str
     example: str
     words: tuple[str, ...]
-    reader: str = ""  # of a text: a function in this package, which parsers.readers_by_format loads
+    reader: str = ""  # for text formats: the dotted name of the reader function in this package
 
     def is_in(self, head: str) -> bool:
         """Return whether the beginning of a file has this format."""
@@ -57,7 +57,7 @@ _NOT_RUNNING = (
     r"^(?!.{300})(?:.*: )?(?:Error: )?cluster is not (?:currently running|available) on this node|^(?:.{0,80}: )?Connection to cluster failed: (?!Permission denied)"
     r"|^(?:.{0,80}: )?(?:Could not connect to the CIB|Signon to CIB failed): (?!Permission denied)|<error>[^<]*cluster is not available on this node"
 )
-# A time, a process or the level of a routine message: the commands that print this error have none of them.
+# A timestamp, PID or routine log level, none of which occurs in the errors of status commands.
 _OF_A_LOG = when_used(r"\d\d:\d\d:\d\d|\[\d+\]:|\b(?:info|notice): ")
 
 _LSOF_ROW = r"\S+ +\d{1,9} .{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2}) +(?:REG|DIR|BLK|CHR) "
@@ -138,11 +138,11 @@ _FOREIGN = (
 _OFFICE_MEMBERS = (
     b"[Content_Types].xml",
     b"mimetypeapplication/vnd.oasis",
-)  # the first ones in the zip archive of a document
+)  # the first members of an office document's zip archive
 
 
 def foreign_kind(head: bytes) -> str | None:
-    """Return what a file is that contains no text but is known, and what to do; None for any other file."""
+    """Describe a known but unsupported file type, with advice for the user; None for any other file."""
     if head.startswith(b"PK\x03\x04") and head[30:].startswith(_OFFICE_MEMBERS):
         return "an office document (such as Word): save it as plain text, and pass that"
     if head[8:12] == b"WEBP" or head[4:12] in (b"ftypheic", b"ftypavif"):
@@ -152,9 +152,9 @@ def foreign_kind(head: bytes) -> str | None:
 
 
 def is_cluster_stopped(head: str) -> bool:
-    """Return whether an output says only that no cluster runs on the node, be it XML or text.
+    """Return whether a text or XML output only reports that no cluster runs on the node.
 
-    Pacemaker also refuses who may not ask it, and then the cluster may run.
+    "Permission denied" does not count, since the cluster may be running.
     """
     return not _OF_A_LOG.search(head) and text_format(head) == CLUSTER_STOPPED
 
@@ -191,7 +191,7 @@ def text_format(head: str) -> str | None:
 
 
 def formats_in(head: str, formats: Container[str]) -> list[str]:
-    """Return those of `formats` that a text has: people paste several outputs, and logs, into one."""
+    """Return which of `formats` occur in a text; people paste several outputs and logs into one file."""
     return [row.format for row in TEXTS if row.format in formats and row.is_in(head)]
 
 

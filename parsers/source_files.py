@@ -1,4 +1,4 @@
-"""Finds the files of a source that are to be read, and counts those that the layout of a known collector leaves unopened.
+"""Lists the files to read in a source, and counts those that a known bundle layout marks as unrelated.
 
 A file that occurs twice, through a hard or symbolic link, is read once (hb_report links the files that all nodes share).
 """
@@ -14,21 +14,21 @@ from typing import NamedTuple
 
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
 
-_DEEPEST = 8  # folders of an archive, one in the other, in which a bundle is looked for
+_DEEPEST = 8  # directory levels of an archive that are searched for a bundle
 
 
 class Bundle(NamedTuple):
-    """A folder that a known collector wrote."""
+    """A directory that a known collector wrote."""
 
     folder: str  # within the source, with a slash at its end; empty for the source itself
     layout: Layout
 
     def kind_of(self, path: str) -> str:
-        """Return what a file is, by its path within the source."""
+        """Return the kind of a file, given its path within the source."""
         return self.layout.kind_of(path[len(self.folder) :])
 
     def part_with(self, path: str) -> str:
-        """Return the file or folder directly in the bundle that has `path`; a folder ends with a slash."""
+        """Return the bundle's top-level entry that contains `path`; a directory ends with a slash."""
         return self.folder + "".join(path[len(self.folder) :].partition("/")[:2])
 
 
@@ -39,20 +39,21 @@ class FoundFile(NamedTuple):
     name: str  # in the report
     same_as: str | None = None  # name of an earlier file that is the same one, through a link
     unreadable: str | None = None  # the reason why it cannot be opened
-    kind: str = BY_CONTENT  # what the layout says that it is
-    bundles: tuple[Bundle, ...] = ()  # in which it lies, outermost first
+    kind: str = BY_CONTENT  # according to the layout
+    bundles: tuple[Bundle, ...] = ()  # the bundles that contain it, outermost first
 
     @property
     def folders(self) -> tuple[str, ...]:
-        """The folders in its name, outermost first; one of them may be named after a node."""
+        """The directories in its name, outermost first; one of them may be named after a node."""
         return tuple(Path(self.name).parts[:-1])
 
 
 def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> Iterator[FoundFile]:
-    """Yield the files of `source`, a folder or a file, in order of their names; count the unrelated ones in `unopened`.
+    """Yield the files of `source`, a directory or a file, in order of their names; count the unrelated ones in `unopened`.
 
-    `name` is put before the names of a folder's files; it is empty if the folder is the only source.  If the source itself
-    is a link, it is followed anywhere, since the user chose it.  Links in a folder are followed only within the folder.
+    `name` is put before the names of a directory's files; it is empty if the directory is the only source.  If the
+    source itself is a link, it is followed anywhere, since the user chose it.  Links in a directory are followed only
+    within the directory.
     """
     seen: dict[tuple[int, int], str] = {}
     if not source.is_dir():
@@ -70,16 +71,16 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
 
 
 def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
-    """Yield the path of each file within `source`, and the bundles that it lies in."""
-    above: dict[str, tuple[Bundle, ...]] = {}
+    """Yield the path of each file within `source`, with the bundles that contain it."""
+    enclosing: dict[str, tuple[Bundle, ...]] = {}
     top = os.path.join(source, "")  # noqa: PTH118 - with a slash at its end
     for here, folders, files in os.walk(top):
         folder = f"{here[len(top) :]}/".lstrip("/")
-        bundles = above.pop(folder, ())
+        bundles = enclosing.pop(folder, ())
         if layout := layout_of([*folders, *files]):
             bundles += (Bundle(folder, layout),)
         folders.sort()
-        above.update((f"{folder}{name}/", bundles) for name in folders)
+        enclosing.update((f"{folder}{name}/", bundles) for name in folders)
         yield from ((folder + name, bundles) for name in sorted(files))
 
 
@@ -102,18 +103,21 @@ def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int],
 class MemberChoice:
     """Chooses the members of an archive that are worth unpacking.
 
-    A tar archive has no directory, so a layout is guessed from the names so far, and checked afterwards.
+    A tar archive has no index, so the layout is guessed from the names seen so far, and verified afterwards.
     """
 
     def __init__(self, needed: Collection[str] = ()) -> None:
-        self.needed = needed  # unrelated files to which links lead that are not
+        self.needed = needed  # otherwise unrelated files that relevant links point to
         self.unopened: Counter[str] = Counter()  # as `files_of` counts them, by paths within the archive
-        self._guessed: dict[str, Bundle] = {}  # by their folders
-        self._used: set[Bundle] = set()  # those of which something was left
-        self._latest: tuple[str, Bundle | None] = ("", None)  # a folder and its bundle: members come folder by folder
+        self._guessed: dict[str, Bundle] = {}  # by their directories
+        self._used: set[Bundle] = set()  # the bundles in which a member was skipped
+        self._latest: tuple[str, Bundle | None] = (
+            "",
+            None,
+        )  # a directory and its bundle: members come directory by directory
 
     def wants(self, path: str) -> bool:
-        """Return whether to unpack a member; the path of a folder ends with a slash."""
+        """Return whether to unpack a member; the path of a directory ends with a slash."""
         folder = path[: path.rfind("/") + 1]
         if folder != self._latest[0] or self._latest[1] is None:
             self._latest = folder, self._bundle_of(path)
@@ -123,20 +127,20 @@ class MemberChoice:
         self._used.add(bundle)
         if path != folder:
             self.unopened[bundle.part_with(path)] += 1
-        return path == folder and bundle.part_with(path) == path  # its first folders show the layout
+        return path == folder and bundle.part_with(path) == path  # the top-level directories identify the layout
 
-    def leaves(self, path: str) -> bool:
-        """Return whether a file is unrelated, by all that is known of the archive now."""
+    def skips(self, path: str) -> bool:
+        """Return whether a file is unrelated, according to the layouts guessed so far."""
         bundle = self._bundle_of(path)
         return bundle is not None and bundle.kind_of(path) == UNRELATED
 
     def follows(self, link: str) -> bool:
-        """Return whether what a link leads to is needed."""
+        """Return whether the target of a link is needed."""
         bundle = self._bundle_of(link)
         return bundle is None or bundle.kind_of(link) not in (UNRELATED, UNITS)
 
     def was_right(self, unpacked: Path) -> bool:
-        """Return whether the folders in `unpacked` have the layouts that were guessed."""
+        """Return whether the directories in `unpacked` have the layouts that were guessed."""
         try:
             return all(
                 layout_of([entry.name for entry in (unpacked / bundle.folder).iterdir()]) == bundle.layout
@@ -146,7 +150,7 @@ class MemberChoice:
             return False
 
     def _bundle_of(self, path: str) -> Bundle | None:
-        """Return the outermost bundle that a path seems to lie in."""
+        """Return the outermost bundle that seems to contain a path."""
         folder, parent = "", ""
         for name in path.split("/", _DEEPEST)[:_DEEPEST]:
             if folder not in self._guessed and (layout := _guess(parent, name, is_top=folder.count("/") <= 1)):
@@ -159,9 +163,9 @@ class MemberChoice:
 
 @lru_cache(maxsize=256)
 def _guess(folder: str, name: str, *, is_top: bool) -> Layout | None:
-    """Return the layout that the name of a folder, or a name in it, suggests; only those that give their folder a name.
+    """Guess the layout from a directory's name or one of its entries; only layouts with a `folder` regex qualify.
 
-    Signs count only at the top of an archive: there are folders named sys in many places.
+    `Layout.signs` count only at the top of an archive, since directories named sys are common.
     """
     named = [row for row in LAYOUTS if row.folder]
     by_folder = (row for row in named if re.fullmatch(row.folder or "", folder))

@@ -1,1 +1,1 @@
-"""Archives: unpacking strangers' ones safely, and packing a bundle."""
+"""Unpacks untrusted archives safely, and packs bundles."""

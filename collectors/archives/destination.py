@@ -1,4 +1,4 @@
-"""Puts a bundle at its destination: it is made in a private folder next to it, and renamed once complete.
+"""Puts a bundle at its destination: it is made in a private directory next to it, and renamed once complete.
 
 Nothing half-written stays behind, and -Z replaces only what ha-report made.
 """
@@ -25,7 +25,7 @@ def archive_of(dest: Path, ending: str) -> Path:
 
 
 def check_name(dest: Path) -> None:
-    """Raise DestinationInTheWay unless a new folder can have the name of `dest`."""
+    """Raise DestinationInTheWay unless a new directory can have the name of `dest`."""
     if dest.name in ("", ".", "..") or not dest.name.isprintable():
         raise DestinationInTheWay(
             f"{str(dest)!r} cannot be the name of a bundle, which needs a new folder.\nGive a name, such as {dest / 'incident'}."
@@ -76,7 +76,7 @@ def is_ours(archive: Path, name: str) -> bool:
 
 @contextmanager
 def staging(dest: Path) -> Iterator[Path]:
-    """Yield a private folder next to `dest`, and remove it at the end if it still exists."""
+    """Yield a private directory next to `dest`, and remove it at the end if it still exists."""
     try:
         dest.parent.mkdir(parents=True, exist_ok=True)
         folder = Path(tempfile.mkdtemp(prefix=f".{dest.name[:80]}-", dir=dest.parent))
@@ -91,7 +91,7 @@ def staging(dest: Path) -> Iterator[Path]:
 
 
 def settle(folder: Path, dest: Path) -> None:
-    """Rename `folder` to `dest`.  An existing `dest` takes the place of `folder`, and is removed with the staging folder."""
+    """Rename `folder` to `dest`.  An existing `dest` takes the place of `folder`, and is removed with the staging directory."""
     try:
         if dest.is_dir():
             exchange(folder, dest)
@@ -102,7 +102,7 @@ def settle(folder: Path, dest: Path) -> None:
 
 
 def copy_bundle(source: Path, folder: Path, leave: Collection[str]) -> None:
-    """Fill `folder` with the files of `source` but those named in `leave`."""
+    """Copy the files of `source` to `folder`, except those named in `leave`."""
     for here, _, files in os.walk(source):
         inside = Path(here).relative_to(source)
         (folder / inside).mkdir(mode=0o700, exist_ok=True)

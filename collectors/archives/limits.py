@@ -1,4 +1,4 @@
-"""How much an archive may unpack to, before it is taken for a decompression bomb."""
+"""Unpacking limits that protect against decompression bombs."""
 
 from typing import NamedTuple
 
@@ -8,9 +8,9 @@ class UnpackLimits(NamedTuple):
 
     total_bytes: int = 20 << 30
     ratio: int = 1000  # unpacked to packed: logs reach some 10 (gzip) to 200 (xz), a bomb of zeros 1000 to 45,000
-    ratio_from_bytes: int = 256 << 20  # below it any ratio will do, as small archives of empty logs go far
+    ratio_from_bytes: int = 256 << 20  # below this, any ratio is allowed: small repetitive logs compress very well
     members: int = 200_000
-    depth: int = 100  # folders inside each other
+    depth: int = 100  # directories inside each other
 
 
 LIMITS = UnpackLimits()

@@ -1,4 +1,4 @@
-"""Packs bundles and folders.  An archive gets its name once it is complete.
+"""Packs bundles and directories.  An archive gets its name once it is complete.
 
 The files of the nodes are packed while the report is made, which is added at the end.
 """
@@ -25,7 +25,7 @@ from ha_report.files.zstandard import zstd
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
 _BY_SUFFIX = {".gz": "gzip", ".bz2": "bzip2", ".xz": "xz", ".zst": "zstd"}
 _WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
-    "gzip": lambda file: gzip.GzipFile("", "wb", 6, file, mtime=0),  # the same whenever it is done
+    "gzip": lambda file: gzip.GzipFile("", "wb", 6, file, mtime=0),  # reproducible output
     "bzip2": partial(bz2.BZ2File, mode="wb"),
     "xz": partial(lzma.LZMAFile, mode="wb", preset=XZ_PRESET),
     "zstd": partial(zstd.ZstdFile, mode="wb"),
@@ -34,7 +34,7 @@ _WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
 
 
 def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManager[BinaryIO]:
-    """Return what writes into `file` with that compression, or with none; `file` stays open."""
+    """Return a writer that compresses into `file`, unless `compression` is None; `file` stays open."""
     return cast("AbstractContextManager[BinaryIO]", _WRITERS[compression](file))
 
 
@@ -54,23 +54,23 @@ def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
 
 
 class Packing:
-    """Packs a bundle in the background.  Call `finish` or `drop`, or it waits for ever."""
+    """Packs a bundle in the background.  Call `finish` or `drop`, or it waits forever."""
 
     def __init__(self, folder: Path, dest: Path, archive: Path) -> None:
         """Begin to pack what is in `folder`, which will be the bundle `dest`."""
         self._dest, self._archive = dest, archive
         self._was_read, self._dropped = Event(), Event()
-        self._follows: SimpleQueue[bool] = SimpleQueue()
+        self._should_finish: SimpleQueue[bool] = SimpleQueue()
         self._pool = ThreadPoolExecutor(1)
         self._packed = self._pool.submit(self._pack, folder)
 
     def wait(self) -> None:
-        """Wait until the folder has been read, so that it may be moved."""
+        """Wait until the directory has been read, so that it may be moved."""
         self._was_read.wait()
 
     def finish(self) -> None:
         """Add the report, which is in the bundle now, and give the archive its name."""
-        self._follows.put(True)
+        self._should_finish.put(True)
         try:
             self._packed.result()
         except OSError as error:
@@ -83,18 +83,18 @@ class Packing:
     def drop(self) -> None:
         """Stop packing, and remove the incomplete archive."""
         self._dropped.set()
-        self._follows.put(False)
+        self._should_finish.put(False)
         self._pool.shutdown()
 
     def _pack(self, folder: Path) -> None:
-        above = f"{self._dest.name}/"
+        prefix = f"{self._dest.name}/"
         try:
             with suppress(_Dropped), _writing(drafted(self._archive), _BY_SUFFIX[self._archive.suffix]) as tar:
-                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT], above, self._dropped)
+                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT], prefix, self._dropped)
                 self._was_read.set()
-                if not self._follows.get():
+                if not self._should_finish.get():
                     raise _Dropped
-                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT], above, self._dropped)
+                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT], prefix, self._dropped)
         finally:
             self._was_read.set()
 
@@ -103,10 +103,10 @@ class _Dropped(Exception):
     """`drop` was called."""
 
 
-def _add(tar: tarfile.TarFile, paths: Iterable[Path], above: str, dropped: Event | None = None) -> None:
-    """Add files and folders without their owners, the manifest first; `above` stands before their names."""
+def _add(tar: tarfile.TarFile, paths: Iterable[Path], prefix: str, dropped: Event | None = None) -> None:
+    """Add files and directories under `prefix`, without their owners and with the manifest first."""
 
-    def passed(member: tarfile.TarInfo) -> tarfile.TarInfo:
+    def strip_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
         if dropped is not None and dropped.is_set():
             raise _Dropped
         member.uid = member.gid = 0
@@ -114,7 +114,7 @@ def _add(tar: tarfile.TarFile, paths: Iterable[Path], above: str, dropped: Event
         return member
 
     for path in sorted(paths, key=lambda path: (path.name != bundle_format.MANIFEST, path.name)):
-        tar.add(path, above + path.name, filter=passed)
+        tar.add(path, prefix + path.name, filter=strip_owner)
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""Tells archives from other files.  Every report asks that, and few need the modules that unpack them."""
+"""Detects archives without importing the unpacking modules, which few reports need."""
 
 import io
 from contextlib import suppress
@@ -6,8 +6,8 @@ from pathlib import Path
 
 from ha_report.files.compression import DAMAGE, compression_of, decompressed
 
-BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
-HEAD_BYTES = 1 << 20  # is_archive can decide on these: bzip2 gives nothing before its first block, up to 900 kB
+BLOCK = 512  # tar's block size
+HEAD_BYTES = 1 << 20  # enough for is_archive: bzip2 yields nothing before its first block, up to 900 kB
 _OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
 
 
@@ -19,7 +19,7 @@ def is_zip(head: bytes) -> bool:
 def is_archive(head: bytes) -> bool:
     """Return whether a file that begins with `head` is a tar archive, compressed or not, or a zip archive.
 
-    A compressed log is none.  `head` is HEAD_BYTES long, or the whole file.
+    A compressed log is not an archive.  `head` is HEAD_BYTES long, or the whole file.
     """
     if is_zip(head):
         return True
@@ -27,19 +27,19 @@ def is_archive(head: bytes) -> bool:
     with suppress(*DAMAGE):
         while len(block) < BLOCK and (more := stream.read1(BLOCK - len(block))):
             block += more
-    if b"\0" not in block:  # a header is filled up with zeros, which text has none of
+    if b"\0" not in block:  # tar headers are padded with NULs; text has none
         return False
     import tarfile  # noqa: PLC0415 - see above
 
     try:
-        tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")  # proves the header's checksum
+        tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")  # verifies the header's checksum
     except tarfile.TarError:
         return False
     return True
 
 
 def is_archive_file(path: Path) -> bool:
-    """Return the same of a file; raises OSError."""
+    """Return whether a file is a tar or zip archive; raises OSError."""
     with path.open("rb") as file:
         head = file.read(BLOCK)
         return is_archive(head + file.read(HEAD_BYTES - BLOCK) if compression_of(head) else head)

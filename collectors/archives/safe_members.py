@@ -1,6 +1,6 @@
-"""Unpacks archives of strangers safely: every file, folder and link is made here, below one folder.
+"""Unpacks untrusted archives safely: this module creates every file and link itself, inside one directory.
 
-Python's tarfile and zipfile read the headers, and nothing more.  Everything up to the damage is kept, and what is not taken is named.
+tarfile and zipfile only parse the archive.  Everything before any damage is kept, and refused members are listed.
 """
 
 import errno
@@ -18,10 +18,10 @@ from collectors.archives.limits import UnpackLimits
 from collectors.archives.tar_source import Stop, TarSource
 from ha_report.files.safe_regex import when_used
 
-MOST_LINKS = 40  # that lead from one to the next; Linux follows no more
+MOST_LINKS = 40  # in a chain of symbolic links, as in Linux
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
 _UNUSUAL = when_used(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
-# Errors of the system for names that are impossible, or that conflict with each other.
+# OS errors caused by invalid or conflicting member names.
 BY_NAMES = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip
 
@@ -38,24 +38,24 @@ class RefusedMember(NamedTuple):
 class Unpacked:
     """The result of unpacking an archive.
 
-    Below `root` are only folders, files of mode 600 with the times in the archive,
-    and symbolic links that end below it.
+    `root` contains only directories, files with mode 600 and their archived times, and symbolic links that stay inside
+    it.
     """
 
-    root: Path  # the archive's one top folder, or else the folder that it was unpacked into
+    root: Path  # the archive's one top directory, or else the directory that it was unpacked into
     members: list[str]  # files, then links, as the archive names them, in its order
     refused: list[RefusedMember]
-    damage: str | None  # why it was not read to its end, and how far it was
-    cut: Path | None = None  # the file in which the damage lies
-    dangling: dict[str, str] = field(default_factory=dict)  # refused links: path -> path of what is not there
+    damage: str | None  # why and where reading ended early
+    cut: Path | None = None  # the file that the damage truncated
+    dangling: dict[str, str] = field(default_factory=dict)  # refused link -> its missing target
 
 
-class Refused(Exception):  # no error: the member is left where it is
-    """Says why a member is not unpacked."""
+class Refused(Exception):  # the member is skipped
+    """A member is not unpacked; the message gives the reason."""
 
 
 class BeyondLimit(Refused):
-    """Says which limit keeps a member from being unpacked."""
+    """A member is not unpacked because it exceeds a limit."""
 
 
 @dataclass
@@ -65,15 +65,15 @@ class Unpacking(ABC):
     source: TarSource
     into: Path
     limits: UnpackLimits
-    wants: Callable[[str], bool] | None = None  # is asked with the path of each member; that of a folder ends with "/"
-    members: dict[Path, str] = field(default_factory=dict)  # place -> name, in the order of the archive
-    links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # place -> name and target; made last
+    wants: Callable[[str], bool] | None = None  # filters members by path; a directory's ends with "/"
+    members: dict[Path, str] = field(default_factory=dict)  # path -> name, in archive order
+    links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # path -> name and target; created last
     refused: list[RefusedMember] = field(default_factory=list)
     unwanted: int = 0  # members
     tops: set[str] = field(default_factory=set)  # first parts of the paths that were not wanted
     cut: Path | None = None
     dangling: dict[str, str] = field(default_factory=dict)
-    folders: dict[tuple[str, ...], Path] = field(default_factory=dict)  # that were made; nothing replaces one
+    folders: dict[tuple[str, ...], Path] = field(default_factory=dict)  # those created so far; they are never replaced
 
     def run(self) -> Unpacked:
         """Unpack all members, then the links."""
@@ -85,18 +85,18 @@ class Unpacking(ABC):
         except (tarfile.TarError, Stop) as error:
             damage = str(error)
         damage = self.source.defect or damage
-        for place, (name, target) in self.links.items():
-            self.make_link(place, name, target)
-        for place, (name, target) in self.links.items():
-            self.check_link(place, name, target)
+        for destination, (name, target) in self.links.items():
+            self.make_link(destination, name, target)
+        for destination, (name, target) in self.links.items():
+            self.check_link(destination, name, target)
         inside = list(self.into.iterdir())
         is_alone = len(inside) == 1 and self.tops <= {inside[0].name}
         top = inside[0] if is_alone and inside[0].is_dir() and not inside[0].is_symlink() else self.into
         names = list(self.members.values())
-        return Unpacked(top, names, self.refused, damage and self.so_far(damage), self.cut, self.dangling)
+        return Unpacked(top, names, self.refused, damage and self.describe_damage(damage), self.cut, self.dangling)
 
     def is_wanted(self, name: str, *, is_folder: bool) -> bool:
-        """Return whether to take a member; one with an unusual name is taken, so that it is checked."""
+        """Return whether to process a member; unusual names always pass, so that they are checked and reported."""
         path = name.removeprefix("./")
         if self.wants is None or not path.isprintable() or _UNUSUAL.search(f"/{path}"):
             return True
@@ -106,7 +106,7 @@ class Unpacking(ABC):
         self.tops.add(path.partition("/")[0])
         return False
 
-    def so_far(self, damage: str) -> str:
+    def describe_damage(self, damage: str) -> str:
         """Return the damage, and how far the archive was read."""
         if not self.members:
             return f"{damage}; nothing could be read"
@@ -114,11 +114,11 @@ class Unpacking(ABC):
 
     @abstractmethod
     def headers(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
-        """Yield the header of each member, as tar has it, and what `contents` needs to read the member."""
+        """Yield each member's tar-style header, with the handle that `contents` needs."""
 
     @abstractmethod
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:
-        """Yield the contents of `member`, the latest that `headers` gave."""
+        """Yield the contents of `member`, which `headers` has just yielded."""
 
     def take(self, archive: Any, member: tarfile.TarInfo) -> None:
         """Unpack a member, or note why it is refused."""
@@ -127,19 +127,19 @@ class Unpacking(ABC):
             if member.isdir():
                 self.folder(parts)
                 return
-            place = self.folder(parts[:-1]).joinpath(*parts[-1:])
-            self.make_room(place)
+            destination = self.folder(parts[:-1]).joinpath(*parts[-1:])
+            self.remove_earlier(destination)
             if member.issym():
-                self.links[place] = member.name, member.linkname
+                self.links[destination] = member.name, member.linkname
             elif member.islnk():
-                self.link_hard(place, member.name, member.linkname)
+                self.link_hard(destination, member.name, member.linkname)
             else:
-                self.write(archive, member, place)
+                self.write(archive, member, destination)
         except Refused as why:
             self.refused.append(RefusedMember(_shown(member.name), str(why), isinstance(why, BeyondLimit)))
         except OSError as error:
             if error.errno not in BY_NAMES:
-                raise  # the disk's fault: what the archive holds is not known then
+                raise  # a problem of the disk, not of the member
             self.refuse(member.name, error.strerror or str(error))
 
     def refuse(self, name: str, why: str) -> None:
@@ -152,7 +152,7 @@ class Unpacking(ABC):
             raise Refused("its name is absolute")
         if not name.isprintable() and any(unicodedata.category(character) == "Cc" for character in name):
             raise Refused("its name has control characters")
-        # Bytes that are not UTF-8 are spelled out: what names the files later must be able to write them.
+        # Escape bytes that are not UTF-8, so that outputs can encode the name.
         spelled = name.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
         parts = PurePosixPath(spelled).parts
         if ".." in parts:
@@ -162,7 +162,7 @@ class Unpacking(ABC):
         return parts
 
     def folder(self, parts: tuple[str, ...]) -> Path:
-        """Return the folder `parts`, made if need be."""
+        """Return the directory `parts`, made if need be."""
         if parts in self.folders:
             return self.folders[parts]
         here = self.into
@@ -176,25 +176,25 @@ class Unpacking(ABC):
         self.folders[parts] = here
         return here
 
-    def make_room(self, place: Path) -> None:
-        """Remove an earlier member at `place`: in a tar the last one counts."""
-        if place.is_dir():
+    def remove_earlier(self, destination: Path) -> None:
+        """Remove an earlier member at `destination`: in a tar the last one counts."""
+        if destination.is_dir():
             raise Refused("a folder of that name already exists")
-        place.unlink(missing_ok=True)
-        earlier = self.members.pop(place, None) or self.links.pop(place, ("", ""))[0]
+        destination.unlink(missing_ok=True)
+        earlier = self.members.pop(destination, None) or self.links.pop(destination, ("", ""))[0]
         if earlier:
             self.refuse(earlier, "a later member of the same name replaces it")
 
-    def link_hard(self, place: Path, name: str, target: str) -> None:
+    def link_hard(self, destination: Path, name: str, target: str) -> None:
         """Make a hard link to an earlier member."""
-        there = self.into.joinpath(*self.parts_of(target))
-        if there not in self.members:
+        original = self.into.joinpath(*self.parts_of(target))
+        if original not in self.members:
             self.dangling[normpath(name)] = normpath(target)
             raise Refused(f"it is a link to {_shown(target)}, which is not an earlier member")
-        os.link(there, place)
-        self.members[place] = name
+        os.link(original, destination)
+        self.members[destination] = name
 
-    def write(self, archive: Any, member: tarfile.TarInfo, place: Path) -> None:
+    def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
         """Write the contents of `member`, up to damage."""
         if not member.isfile():
             raise Refused(f"it is not a file, folder or link (type {member.type!r})")
@@ -202,51 +202,51 @@ class Unpacking(ABC):
             if why := self.source.excess(member.size):
                 raise BeyondLimit(f"it is sparse, and with it {why}")
             self.source.holes += member.size
-        # Neither owner nor mode are taken over: a set-uid program of a stranger must not come to life here.
-        with os.fdopen(os.open(place, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-            self.members[place] = member.name
+        # Ignore the owner and mode, so that an untrusted archive cannot create a setuid program.
+        with os.fdopen(os.open(destination, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+            self.members[destination] = member.name
             try:
                 for data in self.contents(archive, member):
                     file.write(data)
             finally:
-                self.cut = place if self.source.defect and file.tell() != member.size else self.cut
+                self.cut = destination if self.source.defect and file.tell() != member.size else self.cut
                 file.flush()
-                self.date(file.fileno(), member.mtime)
+                self.set_mtime(file.fileno(), member.mtime)
 
-    def date(self, descriptor: int, mtime: float) -> None:
+    def set_mtime(self, descriptor: int, mtime: float) -> None:
         """Set a file's time to that in the archive: it gives the year to logs without one."""
         try:
             os.utime(descriptor, (mtime, mtime))
         except (OverflowError, ValueError, OSError):
-            # No time at all, such as NaN.  The archive's own is the next best: it was made after the file.
+            # The time is invalid, such as NaN.  Fall back to the archive's modification time.
             packed = os.fstat(self.source.file.fileno()).st_mtime
             os.utime(descriptor, (packed, packed))
 
-    def make_link(self, place: Path, name: str, target: str) -> None:
+    def make_link(self, destination: Path, name: str, target: str) -> None:
         """Make a symbolic link."""
         try:
-            place.symlink_to(target)
+            destination.symlink_to(target)
         except (OSError, ValueError) as error:
             self.refuse(name, getattr(error, "strerror", None) or str(error))
         else:
-            self.members[place] = name
+            self.members[destination] = name
 
-    def check_link(self, place: Path, name: str, target: str) -> None:
-        """Remove the link at `place` if it leads outside or nowhere.
+    def check_link(self, destination: Path, name: str, target: str) -> None:
+        """Remove the link at `destination` if it leads outside or nowhere.
 
-        Only when all are there: each can look harmless alone, and lead out through another.
+        Call this after all links exist: links that are harmless alone can escape in combination.
         """
-        if place in self.members and (why := self.astray(place)):
+        if destination in self.members and (why := self.link_problem(destination)):
             self.dangling[normpath(name)] = normpath(f"{name}/../{target}")
-            place.unlink()
-            del self.members[place]
+            destination.unlink()
+            del self.members[destination]
             self.refuse(name, f"it is a link to {_shown(target)}, which {why}")
 
-    def astray(self, link: Path) -> str | None:
-        """Return what is wrong with where a link leads, None if nothing is.
+    def link_problem(self, link: Path) -> str | None:
+        """Return why a link's target is unacceptable; None if it is fine.
 
-        It is followed step by step, and not a step further than to the folder's edge: what is outside is not even
-        looked at.  os.path.realpath takes as many steps as an archive has links.
+        The link is resolved step by step, without touching anything outside the directory.  os.path.realpath would
+        follow a chain of any length.
         """
         root, here = str(self.into), str(link.parent)
         steps, links = _steps(str(link)), 1
@@ -269,7 +269,7 @@ class Unpacking(ABC):
 
 
 def _steps(link: str) -> list[str]:
-    """Return the parts of a link's target, the last one first; none if `link` is no link."""
+    """Return the parts of a link's target, the last one first; none if `link` is not a link."""
     try:
         target = os.readlink(link)  # noqa: PTH115 - many times as fast
     except OSError:
@@ -280,6 +280,6 @@ def _steps(link: str) -> list[str]:
 
 
 def _shown(name: str) -> str:
-    """Return `name` in a form that does no harm on a terminal."""
+    """Escape and shorten `name` for safe display on a terminal."""
     escaped = "".join(c if c.isprintable() else c.encode("unicode_escape").decode() for c in name[:SHOWN_CHARACTERS])
     return escaped + "…" * (len(name) > SHOWN_CHARACTERS)

@@ -35,7 +35,7 @@ def parts_of(first: Path) -> ArchiveParts | None:
     if len(paths) < 2 or paths[0] != first or not _continues(first, paths[1]) or not is_archive(_head(paths)):  # noqa: PLR2004
         return None
     numbers = [int(path.name[len(stem) :]) if match["digits"] else _of_letters(path.name) for path in paths]
-    whole = sum(number - numbers[0] == place for place, number in enumerate(numbers))
+    whole = sum(number - numbers[0] == index for index, number in enumerate(numbers))
     return ArchiveParts(paths[:whole], paths[whole:])
 
 
@@ -54,7 +54,7 @@ def _of_letters(name: str) -> int:
 
 
 def _continues(first: Path, second: Path) -> bool:
-    """Return whether `second` is no archive of its own, as numbered copies are."""
+    """Return whether `second` continues `first`, rather than being a separate archive with a numbered name."""
     head = _head([second])
     if not is_archive(head):
         return True

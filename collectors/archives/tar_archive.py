@@ -1,4 +1,4 @@
-"""Reads tar archives, as far as they are whole.
+"""Reads tar archives, up to any damage.
 
 hb_report, crm report, crm_report, sos and supportconfig pack what they gather into a tar archive; a full disk or a mail gateway cuts it off.
 Formats: POSIX.1-2017 pax and ustar, and GNU tar's manual, "Tar Internals".
@@ -22,13 +22,13 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-PASSED_PER_MEMBER = 10  # so many times the limit of members may be passed over, as they take no room
+PASSED_PER_MEMBER = 10  # skipped members use no disk, so their limit is this many times higher
 CHUNK_BYTES = 1 << 20
-BEHIND_BYTES = 1 << 16  # that are looked at behind the end mark: tar fills up to 10 KB, tapes to 64 KB
+BEHIND_BYTES = 1 << 16  # checked after the end marker: tar pads to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
 HEADER_DEFECTS = (ValueError, LookupError, OverflowError, RecursionError)
 _READ_BYTES = 1 << 16
-_LONGEST_EXTENSION = 1 << 13  # bytes of a long name or of pax records, up to which they are looked at
+_LONGEST_EXTENSION = 1 << 13  # longer names and pax records are left to tarfile
 _WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
 _PAX_PATH = when_used(rb"^(\d+) path=(.*)\n", re.MULTILINE)
 _OCTAL = when_used(rb"([0-7]+)[ \0]*")
@@ -58,7 +58,7 @@ class TarUnpacking(Unpacking):
                 for count in itertools.count(1):
                     member = tar.next()
                     if member is None:
-                        self.look_behind(cast("BinaryIO", tar.fileobj))
+                        self.check_trailing_data(cast("BinaryIO", tar.fileobj))
                         return
                     if member.size < 0:
                         raise Stop("a header is damaged")  # tarfile would go back, and take that for the end
@@ -67,29 +67,29 @@ class TarUnpacking(Unpacking):
                     self.source.header_limit = tar.offset + HEADER_BYTES  # the next header is at tar.offset
                     cast("Any", tar).members.clear()  # tarfile keeps all: much memory for a bomb of empty files
                     yield tar, member
-                    self.pass_unwanted(tar, stream)
+                    self.skip_unwanted(tar, stream)
         except HEADER_DEFECTS as error:
             raise Stop("a header is damaged") from error
 
-    def pass_unwanted(self, tar: tarfile.TarFile, stream: TarStream) -> None:
-        """Move `tar` past the next members, as far as a glance shows that they are not wanted."""
+    def skip_unwanted(self, tar: tarfile.TarFile, stream: TarStream) -> None:
+        """Advance `tar` past unwanted members without fully parsing their headers."""
         if self.wants is None or not tar.pax_headers.keys() <= {"comment"}:  # global ones can change any member
             return
-        while (member := stream.glance(tar.offset)) and not self.is_wanted(member.name, is_folder=member.is_folder):
+        while (member := stream.peek_member(tar.offset)) and not self.is_wanted(member.name, is_folder=member.is_folder):
             tar.offset += member.bytes
             self.source.header_limit = tar.offset + HEADER_BYTES
             if self.unwanted > self.limits.members * PASSED_PER_MEMBER:
                 raise Stop(f"the archive has more than {self.limits.members * PASSED_PER_MEMBER} members")
 
-    def look_behind(self, stream: BinaryIO) -> None:
+    def check_trailing_data(self, stream: BinaryIO) -> None:
         """Raise Stop if there is more than padding after the end mark."""
         if self.source.defect:
             return
         self.source.header_limit = self.source.position + HEADER_BYTES
-        behind = stream.read(BEHIND_BYTES)
+        trailing = stream.read(BEHIND_BYTES)
         if self.source.defect == CUT_OFF:
             self.source.defect = None  # nothing can be cut off there
-        if any(behind):
+        if any(trailing):
             raise Stop("the data after its end marker is ignored")
 
     def contents(self, archive: tarfile.TarFile, member: tarfile.TarInfo) -> Iterator[bytes]:
@@ -110,7 +110,7 @@ class TarUnpacking(Unpacking):
 
 
 class Glance(NamedTuple):
-    """What is needed to pass over a member."""
+    """The name and size of a member, which are enough to skip it."""
 
     name: str
     is_folder: bool
@@ -118,14 +118,14 @@ class Glance(NamedTuple):
 
 
 class TarStream:
-    """A file that cannot go back, where a crafted size would make tarfile go round for ever.
+    """A forward-only file; seeking back would let a crafted size make tarfile loop forever.
 
-    tarfile takes 2 s for the 14,000 headers of a sosreport, of which 70 are wanted; a glance at name and size takes 0.2 s.
+    tarfile takes 2 s for the 14,000 headers of a sosreport, of which 70 are wanted; `peek_member` takes 0.2 s.
     """
 
     def __init__(self, source: TarSource) -> None:
         self._source = source
-        self._buffer, self._begin = b"", 0  # and the position of its first byte
+        self._buffer, self._begin = b"", 0  # `_begin` is the buffer's position in the tar
         self._position = 0
 
     def tell(self) -> int:
@@ -144,8 +144,8 @@ class TarStream:
         self._position += len(data)
         return data
 
-    def glance(self, position: int) -> Glance | None:
-        """Return the member whose headers begin at `position`; None if it is anything but a plain file, folder or link."""
+    def peek_member(self, position: int) -> Glance | None:
+        """Return the member whose headers begin at `position`; None if it is anything but a plain file, directory or link."""
         self.seek(max(position - 1, self._position))  # tarfile reads that byte, to see that the contents are whole
         header, name, length = self._peek(position, BLOCK), None, BLOCK
         kind, size = header[156:157], _size(header)
@@ -161,7 +161,7 @@ class TarStream:
         return Glance(text, kind == tarfile.DIRTYPE, length + _filled(size))
 
     def _peek(self, position: int, size: int) -> bytes:
-        """Return bytes at or after the position, without going there."""
+        """Return bytes at or after the current position, without advancing it."""
         end = self._begin + len(self._buffer)
         if end < position + size:
             self._fill(end, position + size)
@@ -193,7 +193,7 @@ def _name(header: bytes) -> bytes:
 
 
 def _extended_name(kind: bytes, extension: bytes) -> bytes | None:
-    """Return the name that stands before a header, empty if none does; None if more than the name may differ."""
+    """Return the name in an extended header, b"" if it has none; None if tarfile has to parse it."""
     if kind == tarfile.GNUTYPE_LONGNAME:
         return extension.partition(b"\0")[0]
     if b" size=" in extension or b" GNU.sparse" in extension or extension.count(b" path=") > 1:

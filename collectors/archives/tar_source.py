@@ -10,8 +10,8 @@ HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included
 CUT_OFF = "the archive has no end marker, so it is truncated"
 
 
-class Stop(Exception):  # no error: the limits end the reading here
-    """Says why reading the archive ends here."""
+class Stop(Exception):  # what was read so far is kept
+    """Reading ends early because of damage or a limit; the message gives the reason."""
 
 
 class TarSource:
@@ -37,7 +37,7 @@ class TarSource:
             self.defect = str(error)
             return b""
         if not data:
-            self.defect = CUT_OFF  # tarfile reads no further than to the mark
+            self.defect = CUT_OFF  # tarfile never reads past the end marker
         self.position += len(data)
         if self.position > self.header_limit:
             raise Stop(f"a header is longer than {HEADER_BYTES} bytes")
@@ -54,7 +54,7 @@ class TarSource:
         return self.stream.packed() if isinstance(self.stream, DecompressedStream | ReadAhead) else self.file.tell()
 
     def excess(self, more: int) -> str | None:
-        """Return why `more` bytes are too many for this archive, or None if they are not."""
+        """Return the limit that `more` additional bytes would exceed, as a message; None if they fit."""
         unpacked = self.position + self.holes + more
         if unpacked > self.limits.total_bytes:
             return f"the archive unpacks to more than {self.limits.total_bytes} bytes, see --unpack-limit"

@@ -1,4 +1,4 @@
-"""Opens tar and zip archives of strangers safely, and as far as they are whole."""
+"""Unpacks untrusted tar and zip archives safely, up to any damage."""
 
 import contextlib
 import errno
@@ -21,10 +21,10 @@ NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
 def unpack(
     path: Path, into: Path, limits: UnpackLimits = LIMITS, wants: Callable[[str], bool] | None = None
 ) -> Unpacked:
-    """Unpack the archive at `path` into the folder `into`, which is made if it is not there.
+    """Unpack the archive at `path` into the directory `into`, which is made if it is not there.
 
-    With `wants`, only the members are unpacked for whose paths it is true; the path of a folder ends with a slash.
-    Damage is noted in the result; UserError is raised if there is no room.
+    `wants` filters members by path; a directory's path ends with a slash.  Damage is recorded in the result.  Raises
+    UserError if the files cannot be written.
     """
     into.mkdir(parents=True, exist_ok=True)
     with path.open("rb") as file, contextlib.closing(_source(path, file, limits)) as source:

@@ -20,8 +20,8 @@ from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
 _CHUNK_BYTES = 1 << 20
 _LONGEST_LINK = 4096  # bytes of a link's target; Linux allows no more
-_END_BYTES = 1 << 17  # in which the record at the end of the directory lies: a comment of up to 64 KiB follows it
-_ZIP64_END_BYTES = 76  # of the record for more than 65,535 members and its locator, which stand before that
+_END_BYTES = 1 << 17  # searched for the end-of-directory record, which a 64 KiB comment may follow
+_ZIP64_END_BYTES = 76  # the zip64 end record and its locator, which precede that record
 _CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
@@ -49,7 +49,7 @@ class ZipUnpacking(Unpacking):
     source: ZipSource
 
     def headers(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
-        """Yield each member with a header as tar has it."""
+        """Yield each member with a tar-style header."""
         self.check_count(_stated_members(self.source.file))
         archive = _directory(self.source.file)
         if archive is None:
@@ -66,18 +66,18 @@ class ZipUnpacking(Unpacking):
             raise Stop(f"the archive has more than {self.limits.members} members")
 
     def without_directory(self) -> Iterator[LocalEntry]:
-        """Yield the members by their own headers, then raise Stop: the directory stands at the end, so a cut takes it first."""
+        """Yield the members of a truncated archive from their local headers, then raise StopUnpacking."""
         with contextlib.suppress(*_DEFECTS):
             for count, entry in enumerate(local_entries(self.source.file, self.source.count), start=1):
                 self.check_count(count)
                 yield entry
         raise Stop(_CUT_OFF)
 
-    def write(self, archive: Any, member: tarfile.TarInfo, place: Path) -> None:
-        """Write the contents of a member; refuse it if only a password opens it."""
+    def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
+        """Write the contents of a member; refuse it if it is encrypted."""
         if archive[1].flag_bits & _ENCRYPTED:
             raise Refused("it is encrypted; unpack it with its password, and pass the folder")
-        super().write(archive, member, place)
+        super().write(archive, member, destination)
 
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of a member, up to damage."""
@@ -101,7 +101,7 @@ class ZipUnpacking(Unpacking):
 def _stated_members(file: BinaryIO) -> int:
     """Return how many members the record at the end of the directory states; 0 if there is none.
 
-    zipfile would first make an object of each.
+    This is checked first, since zipfile would create an object forevery member.
     """
     file.seek(max(file.seek(0, 2) - _END_BYTES, 0))
     tail = file.read()
@@ -118,12 +118,12 @@ def _directory(file: BinaryIO) -> zipfile.ZipFile | None:
         archive = zipfile.ZipFile(file)
     except _DEFECTS:
         return None
-    # Where the first member is not in it, it is that of another zip archive, which lies just before the cut.
+    # A directory that lacks the first member belongs to a nested zip archive just before the truncation.
     return archive if any(member.header_offset == 0 for member in archive.infolist()) else None
 
 
 def _as_tar_header(archive: zipfile.ZipFile | None, member: zipfile.ZipInfo) -> tarfile.TarInfo:
-    """Return the header of a member as tar has it."""
+    """Convert a member's header to a TarInfo."""
     name = member.filename.replace("\\", "/") if member.create_system == _MS_DOS else member.filename
     header = tarfile.TarInfo(name)
     header.size, header.mtime = member.file_size, _modified(member)
@@ -143,7 +143,7 @@ def _link_target(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> str:
 
 
 def _modified(member: zipfile.ZipInfo) -> float:
-    """Return when a file was last written, in the local zone of whoever packed it; the reader's is the best guess."""
+    """Return a member's modification time; zip stores no zone, so the local one is assumed."""
     try:
         return time.mktime((*member.date_time, 0, 0, -1))
     except (ValueError, OverflowError):

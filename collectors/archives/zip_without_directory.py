@@ -26,12 +26,12 @@ class LocalEntry(NamedTuple):
 
 
 def local_entries(file: BinaryIO, count: Callable[[bytes], None]) -> Iterator[LocalEntry]:
-    """Yield the members up to the first that has no whole header; `count` is given all that is unpacked."""
+    """Yield the members up to the first incomplete header; `count` is called with all unpacked data."""
     file.seek(0)
     while info := _header(file):
         contents = _contents(file, info, count)
         yield LocalEntry(info, contents)
-        deque(contents, maxlen=0)  # what was not taken
+        deque(contents, maxlen=0)  # skip the unread rest
         if info.flag_bits & _SIZES_FOLLOW:
             following = file.read(_DESCRIPTOR_BYTES + len(_SIGNATURE))
             if _SIGNATURE not in following:
@@ -82,7 +82,7 @@ def _stored(file: BinaryIO, size: int) -> Iterator[bytes]:
 
 
 def _inflated(file: BinaryIO) -> Iterator[bytes]:
-    """Yield what a deflated stream gives; it shows its own end, which a header need not."""
+    """Decompress a deflate stream up to its end marker, since the header may lack the size."""
     inflater = zlib.decompressobj(-zlib.MAX_WBITS)
     while not inflater.eof:
         packed = inflater.unconsumed_tail or file.read(_CHUNK_BYTES)

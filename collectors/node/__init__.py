@@ -1,1 +1,1 @@
-"""What runs on a node, and the way to it."""
+"""The shell program that collects on a node, and the ssh transport for it."""

@@ -1,9 +1,9 @@
 #!/bin/sh
 # shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
-# Prints what was changed in the window: packages, and commands by sudo.  A part of the program that runs on a cluster
-# node; see node.sh.  It uses logs.sh, window.sh, resources.sh, paths.sh and rights.sh.
+# Prints what was changed in the window: packages, and commands by sudo.  Part of the node program; see node.sh.  It
+# uses logs.sh, window.sh, resources.sh, paths.sh and rights.sh.
 #
-# Given are from and to, and the patterns of ha_report/files/sudo_arguments.py.
+# Inputs: from and to, and the patterns of ha_report/files/sudo_arguments.py.
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 
@@ -11,8 +11,8 @@
 
 searched_bytes=16777216  # of each log
 
-# Prints the lines of the window that fit the expression $1, at most $2 of each log; $3 has a log a line.  The function $4
-# chooses among more lines; without it, the last are taken.
+# Prints the lines in the window that match the regex $1, at most $2 per log; $3 lists the logs, one per line.  If there
+# are more, the function $4 selects among them; by default the last are kept.
 recent_lines() {
     printf '%s\n' "$3" | log_facts | sort -n -k 2 | {
         recent_seen=' '
@@ -29,7 +29,7 @@ recent_lines() {
     }
 }
 
-# Prints $2 lines that fit the expression $1 of the log that was reached, as the function $3 chooses them.
+# Prints $2 lines matching the regex $1 from the log that `reach` resolved, selected by the function $3.
 fitting_lines() {
     if [ "$3" = last_of ] || [ "$recent_size" -lt $(($2 * 60)) ]; then
         opened tail -c $searched_bytes | matching "$1" | tail -n "$2"
@@ -40,8 +40,8 @@ fitting_lines() {
     [ "$5" = 0 ] || bytes_of "$4" "$5" 2>/dev/null | matching "$1" | "$3" "$2"
 }
 
-# Passes on at most $1 of sudo's lines.  Monitoring runs the same commands all day, and must not push out the others: these
-# are the commands that are rare, those typed at a terminal, the last run of each command, and the last lines.
+# Filters sudo's lines down to $1.  Monitoring runs the same commands all day, and must not crowd out the others.  So it
+# keeps rare commands, those typed at a terminal, the last run of each command, and the last lines.
 telling_commands() {
     telling_lines=$(cat -n)
     [ -n "$telling_lines" ] || return 0
@@ -56,7 +56,8 @@ telling_commands() {
 
 numbered_commands() { printf '%s\n' "$telling_lines"; }
 
-# Passes on the lines of commands that ran at most 50 times.  A tab marks the end of a command: one may begin another.
+# Keeps the lines of commands that ran at most 50 times.  A tab marks the end of a command, since one may be a prefix of
+# another.
 without_frequent() {
     frequent=$(numbered_commands | cut -d = -f 2- | sort | uniq -c | sort -rn | head -n 200 | while read -r frequent_count frequent; do
         [ "$frequent_count" -le 50 ] || printf '%s\t\n' "$frequent"
@@ -64,7 +65,7 @@ without_frequent() {
     if [ -n "$frequent" ] && have grep; then paste - /dev/null | grep -a -v -F -e "$frequent" | cut -f 1,2; else cat; fi
 }
 
-# Passes on the lines of the window, which come last to first.  A line without a time belongs to the one before it.
+# Keeps the lines in the window; the input is newest first.  A line without a time belongs to the line before it.
 back_to_window() {
     back_held=''
     while IFS= read -r back_line; do
@@ -90,7 +91,7 @@ package_changes() {
         done
 }
 
-# Prints the files that have the logins.
+# Prints the paths of the authentication logs.
 login_logs() {
     one_a_line /var/log/auth.log /var/log/secure
     lines_with '^[^#]*auth.*/' /etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf | while read -r login_key login_file _; do
@@ -98,7 +99,7 @@ login_logs() {
     done
 }
 
-# Prints the commands that sudo ran, without the folder and the environment, and with the arguments that matter here.
+# Prints the commands that sudo ran, without the directory and the environment, and with the arguments that matter here.
 sudo_commands() {
     ! hidden /var/log/auth.log && ! hidden /var/log/secure || echo 'only root may read the log of logins' >&2
     sudo_types=" $(agents_in_use | cut -d ' ' -f 3 | tr '\n' ' ')"
@@ -134,7 +135,7 @@ names_in_cib() {
 # Sets public: the command $@, in which "..." stands for arguments that a diagnosis does not need.
 public_part() {
     public=''
-    case ${1##*/}:${2-}:${3-} in  # what only runs the program that follows
+    case ${1##*/}:${2-}:${3-} in  # wrappers that just run another program
     timeout:[0-9]*:[/a-z]*) public="$1 $2 "; shift 2 ;;
     nice:-n:[0-9] | nice:-n:[0-9-][0-9] | nice:-n:-[0-9][0-9]) case ${4-} in [/a-z]*) public="$1 $2 $3 "; shift 3 ;; esac ;;
     nice:[/a-z]* | nohup:[/a-z]* | setsid:[/a-z]*) public="$1 "; shift ;;
@@ -165,12 +166,12 @@ choose_sudo_rule() {
     case " $sudo_on_files " in *" $public_program "*) ;; *) return ;; esac
     shift
     for public_word; do
-        # shellcheck disable=SC2086  # a list of folders
+        # shellcheck disable=SC2086  # a list of directories
         ! is_below "$public_word" $sudo_folders || public_rule=any_word
     done
 }
 
-# Hides the rest of a command after the word $1, if that announces a secret or XML.  NAME=VALUE has its value in itself.
+# Hides the rest of a command after the word $1, if that introduces a secret or XML.  NAME=VALUE is self-contained.
 note_secret() {
     case $sudo_names in *" $1 "*) return ;; esac
     case $public_program:$1 in
@@ -191,11 +192,11 @@ names_secret() {
 any_word() { public_kept=$1; }
 
 only_paths() {
-    # shellcheck disable=SC2086  # a list of folders
+    # shellcheck disable=SC2086  # a list of directories
     ! is_below "$1" $sudo_folders || public_kept=$1
 }
 
-# For a service's own program, whose arguments nobody knows: what it is to do, and the names of its options.
+# For a service's program, whose arguments are unknown: keeps actions and option names.
 actions() {
     case ${1#--} in
     start | stop | restart | reload | force-reload | status | monitor | promote | demote | shutdown | quit | validate-all)

@@ -6,10 +6,11 @@ show something may load kernel modules, wait for locks, repair metadata, start s
 
 Commands may use the functions of node.sh (`copy PATH...`, `copy_all PATH...` with names, `run_installed COMMAND...`,
 `have PROGRAM`, `runs PROGRAM...`, `on_dc`, `unless_slow`), of limits.sh (`step COMMAND`, for one that may hang among
-others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and others).  They read files through `copy`,
-`copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which keep to the rights of whoever can write
-the folder (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the manifest says what is missing.
-Exit status 127 says that the node does not have it.  Logs are not here: logs.sh finds them.
+others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and others).  They read files through
+`copy`, `copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which keep to the rights of
+whoever can write the directory (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the
+manifest says what is missing.  Exit status 127 says that the node does not have it.  Logs are not here: logs.sh finds
+them.
 
 Sources for what to collect: hb_report, crm report, crm_report and sos; crm_mon(8), cibadmin(8), corosync-quorumtool(8),
 stonith_admin(8), cl_status(1), sbd(8), coredumpctl(1).  For what it touches: in pacemaker tools/crm_simulate.c and
@@ -23,7 +24,7 @@ from typing import NamedTuple
 from collectors.node.item import NOTHING, Item
 from collectors.node.machine_items import LOADS_UNITS, MACHINE
 
-# corosync logs an error when others than root ask it (exec/ipc_glue.c), so they do not.
+# corosync logs an error when a non-root user queries it (exec/ipc_glue.c), so only root does.
 ASKS_COROSYNC = "nothing; users whom corosync would refuse do not ask it, as it logs that"
 # crm_log_args in lib/common/logging.c; later versions do so for commands that change something.
 LOGS_CALL = "before Pacemaker 1.1.10, a line in the cluster's log that the command was called"
@@ -37,23 +38,23 @@ def _copied(file: str, paths: str, how: str = "copy") -> Item:
 
 
 class Folder(NamedTuple):
-    """Files below a folder of the node that changed in the window, the newest first."""
+    """Files below a directory of the node that changed in the window, the newest first."""
 
-    name: str  # inside the node's folder of the bundle
+    name: str  # inside the node's directory of the bundle
     path: str
     most: int  # files
 
 
 TRACES = "trace_ra"  # what agents did, step by step, if tracing was switched on
 CIB_ON_DISK = "/var/lib/pacemaker/cib/cib.xml /var/lib/heartbeat/crm/cib.xml"
-_SETTINGS = "'^[[:space:]]*[^#[:space:]]'"  # lines that are no comments
+_SETTINGS = "'^[[:space:]]*[^#[:space:]]'"  # lines that are not comments
 DAEMONS = "pacemakerd pacemaker-contro crmd heartbeat"  # the kernel keeps 15 characters of a name
 
 # The state of the cluster comes first, so that all nodes record it at about the same time.
 STATUS = (
     # -1 once, -r inactive resources too, -f fail counts, -A node attributes; 1.0 before 1.0.10 has no -A.
     Item("crm_mon.txt", '{ crm_mon -1 -r -f -A || crm_mon -1 -r -f; } && dc_of "$box/out/crm_mon.txt"', NOTHING, needs="crm_mon"),
-    # 124: it hung, and would again.
+    # Status 124 means that it hung, so a retry would hang too.
     Item("cib.xml", f"step cibadmin -Q -l || {{ [ $? != 124 ] && step cibadmin -Q; }} || copy {CIB_ON_DISK}", LOGS_CALL),
     # Pacemaker 2.0.3 and later; before, --as-xml.
     Item("crm_mon.xml", "crm_mon -1 --output-as=xml -r -f -A || crm_mon --as-xml -r -f", NOTHING, needs="crm_mon"),

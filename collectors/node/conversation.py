@@ -1,4 +1,4 @@
-"""Runs a program on one node and passes on what it sends, for as long as the node gets on.
+"""Runs a program on one node and passes on its output, for as long as the node makes progress.
 
 A machine that is off accepts no connection, which shows within seconds.  One that is overloaded accepts it, and may then
 take a minute for the login, so it gets much more time.
@@ -16,24 +16,24 @@ from collectors.node.receive import harmless
 LOGIN = "the login"
 # What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.
 _SLOW_SSHD = re.compile(r"timed out during banner exchange|Connection to \S+ port \d+ timed out")
-_QUIET_S = 3  # a wait that is worth telling
-_SILENT_S = 20  # without a word, what a node said last is out of date
+_QUIET_S = 3  # shorter waits are not reported
+_SILENT_S = 20  # after this long, the node's last progress message is stale
 
 
 @dataclass
 class Conversation:
-    """One program on one node."""
+    """One run of a program on one node."""
 
     access: ssh.Access
     node: str | None  # None: this machine
     receive: Callable[[stream.Arrival], None]
-    tell_wait: Callable[[str], None] = lambda _: None  # gets what is waited for, about once a second
-    note_session: Callable[[ssh.Session], None] = lambda _: None  # for whoever may want to stop it
+    tell_wait: Callable[[str], None] = lambda _: None  # called about once a second with what is pending
+    note_session: Callable[[ssh.Session], None] = lambda _: None  # lets the caller stop the session
     limits: stream.StreamLimits = stream.LIMITS
     greeting: stream.Greeting | None = None  # None: the node has not answered
     _wire: stream.Wire | None = field(default=None, repr=False)
     _waits_for: str = LOGIN
-    _heard: float = 0.0  # when the node last said what it works on
+    _last_progress_at: float = 0.0  # when the node last said what it works on
 
     @property
     def received_bytes(self) -> int:
@@ -53,7 +53,7 @@ class Conversation:
             return None
         if not problem and self.greeting:
             is_silent = "not responding" in errors  # ssh has noticed it first
-            problem = self._silence() if is_silent else f"the connection was lost at {_now()}"
+            problem = self._timeout_message() if is_silent else f"the connection was lost at {_now()}"
         return harmless(problem or ssh.meaning(errors, status, self.node or "", self.access if self.node else None))
 
     def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
@@ -64,7 +64,7 @@ class Conversation:
         return problem, *session.end(grace_s=0.0 if problem else self.access.patience_s)
 
     def _listen(self, session: ssh.Session) -> str | None:
-        """Return what went wrong; "" if only the end of the session can tell, None if nothing did."""
+        """Receive the stream; return an error message, "" if only the exit status can explain it, or None on success."""
         self._wire = wire = stream.Wire(session.output, self.limits, lambda since: self._gets_on(session, since))
         try:
             self.greeting, begun = stream.greeting(wire, self.access.patience_s)
@@ -75,29 +75,29 @@ class Conversation:
         except stream.Trickling:
             return f"it had sent only {wire.received_bytes // 1000} kB after {self.limits.grace_s // 60:.0f} minutes"
         except stream.Stalled:
-            return self._silence()
+            return self._timeout_message()
         except stream.TooMuch as error:
             return str(error)
         except stream.Garbled as error:
             if wire.ended and self.greeting:
-                return ""  # it came as far as the connection lasted
+                return ""  # the connection ended in mid-stream
             return f"what it sent cannot be read ({error})" if str(error) else ""
         except OSError as error:
             return f"what it sent could not be written here: {error.strerror}"
         return None
 
     def _gets_on(self, session: ssh.Session, last_data: float) -> bool:
-        """Return whether the node has said since the last call that it is working."""
-        news = session.waits_for()
-        if news:
-            self._waits_for, self._heard = harmless(news), time.monotonic()
-        elif self.greeting and time.monotonic() - max(self._heard, last_data) >= _SILENT_S:
+        """Return whether the node has reported progress since the last call."""
+        activity = session.waits_for()
+        if activity:
+            self._waits_for, self._last_progress_at = harmless(activity), time.monotonic()
+        elif self.greeting and time.monotonic() - max(self._last_progress_at, last_data) >= _SILENT_S:
             self._waits_for = f"a sign of life (at most {self.access.patience_s} s)"
         if time.monotonic() - last_data >= _QUIET_S:
             self.tell_wait(self._waits_for)
-        return bool(news)
+        return bool(activity)
 
-    def _silence(self) -> str:
+    def _timeout_message(self) -> str:
         if self.greeting is None:
             return ssh.no_answer(self.access, self.node)
         return f"it was given up at {_now()}, after {self.access.patience_s} s without progress (see --ssh-timeout)"

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Prints what can name the culprit of a failed resource: what fills a file system, who holds a lock, links without a
-# target, and what the jobs of the window act on.  A part of the program that runs on a cluster node; see node.sh.  It uses
-# service_files.sh, failures.sh, changes.sh, paths.sh, machine.sh and rights.sh.
+# Prints possible causes of a resource failure: what fills a file system, who holds a lock, dangling links, and what the
+# jobs in the window act on.  Part of the node program; see node.sh.  It uses service_files.sh, failures.sh, changes.sh,
+# paths.sh, machine.sh and rights.sh.
 
 : "${from:=0}" "${to:=0}" "${services=}"
 
@@ -52,7 +52,8 @@ dangling_links() {
     done
 }
 
-# Prints "SECOND<tab>FOLDER" for each second of the window in which an entry below a folder on standard input changed.
+# Prints "SECOND<tab>FOLDER" for each second of the window in which an entry below a directory on standard input
+# changed.
 changed_data() {
     have find || return 0
     while IFS= read -r changed_folder; do
@@ -110,7 +111,8 @@ texts_of_scripts() {
     done
 }
 
-# Prints the largest folders of the nearly full file systems in the output of df; $1 names what du counts with the option $2.
+# Prints the largest directories of the nearly full file systems in the output of df; $1 names what du counts with the
+# option $2.
 largest_of_full() {
     while read -r _ _ _ _ full_share full_mount; do
         case $full_share:$full_mount in *:/snap/* | *:/var/lib/snapd/*) continue ;; 9[5-9]%:/* | 100%:/*) ;; *) continue ;; esac

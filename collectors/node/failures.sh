@@ -1,13 +1,13 @@
 #!/bin/sh
-# Finds the paths that failed operations and the logs of services name, and prints the logs among them.  A part of the
-# program that runs on a cluster node; see node.sh.  It uses logs.sh, changes.sh, paths.sh and rights.sh.
+# Finds the paths that failed operations and the logs of services name, and prints the logs among them.  Part of the
+# node program; see node.sh.  It uses logs.sh, changes.sh, paths.sh and rights.sh.
 #
 # Sources: services_log_output in lib/services/services_linux.c and daemons/controld/controld_execd.c of Pacemaker;
 # ocf_log and ocf_exit_reason in heartbeat/ocf-shellfuncs.in of resource-agents.
 
 : "${work=}" "${box=}" "${from:=0}"
 
-# Prints what agents said when they failed: the reasons in the CIB, and their output and errors in the logs of the window.
+# Prints the output of failed agents: exit reasons in the CIB, and their output and errors in the logs of the window.
 failed_output() {
     if [ -e "$work/failed-output" ]; then cat "$work/failed-output"; return; fi
     {
@@ -24,24 +24,24 @@ failed_output() {
     } | tee "$work/failed-output.new" && mv "$work/failed-output.new" "$work/failed-output"
 } 2>/dev/null
 
-# Prints the latest paths in that output and in the services' lines about trouble.  What begins with no folder of this
-# node is part of a URL, or the like.
+# Prints the latest paths in that output and in the services' error lines.  A path whose top directory does not exist is
+# ignored: it is probably part of a URL.
 paths_of_failures() {
     failed_output | latest_paths
     troubles_of_services | latest_paths
     last_words_of_units | latest_paths
-    # While it was well, a service may have named the folders in which it works.
+    # While it was healthy, a service may have logged its working directories.
     [ ! -s "$work/service_logs.txt" ] || latest_paths <"$work/service_logs.txt" | while IFS= read -r used_path; do
         printf '?%s\n' "${used_path%/*}"
     done
-    # "./NAME" is in the folder in which the service works, which a parameter may name.
+    # "./NAME" is in the directory in which the service works, which a parameter may name.
     { failed_output; troubles_of_services; } | tr -cs 'A-Za-z0-9._+/-' '\n' | matching '^\./[A-Za-z0-9_]' | sort -u | head -n 10 |
         while IFS= read -r relative_name; do
             parameter_paths | while IFS= read -r relative_to; do printf '?%s\n' "${relative_to%/}${relative_name#.}"; done
         done
 }
 
-# Prints the last complaints and stack frames in the journals of the units that failed.
+# Prints the last errors and stack frames in the journals of the failed units.
 last_words_of_units() {
     [ -d /run/systemd/system ] || return 0
     note_failed_services
@@ -70,7 +70,7 @@ latest_paths() {
     } | head -n 40
 }
 
-# Succeeds if the path $1 does not exist, and is the start of one that goes on with a character at which words end.
+# Succeeds if the path $1 is the start of an existing path, cut off at a blank or punctuation.
 is_cut() {
     ! is_remote "$1" && [ ! -e "$1" ] || return 1
     for cut_whole in "$1"[\ ,:=\(\'[]*; do
@@ -79,9 +79,9 @@ is_cut() {
     return 1
 }
 
-# Prints the end of the file on standard input if it lies below the folder $1 and is named like a log, but is no log
-# of logins, audits or the installation, no general log and none of $3...; $2 is its name.  The file that is open is
-# checked, not the name that led to it.
+# Prints the tail of the file on standard input, named $2, if it is under the directory $1 and is named like a log.
+# Login, audit, installer and general logs, and the paths $3..., are excluded.  The check uses the open file, not the
+# name that led to it.
 # shellcheck disable=SC2016  # for another shell
 end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2
 shift 2
@@ -102,7 +102,7 @@ echo'
 # Prints the last lines of up to five logs that failed operations name, unless the output $1 has them.  Fails if there is none.
 named_logs() { failed_output | latest_paths | logs_among "$1"; } 2>/dev/null
 
-# The same for the logs that the configurations of the resources that failed name, but not for those of their clients' requests.
+# Does the same for the logs in the configurations of failed resources, except access and query logs.
 configured_logs() {
     configured_paths | while IFS= read -r configured_log; do
         case ${configured_log##*/} in *access* | *quer* | *xfer* | *slow*) ;; *) printf '%s\n' "$configured_log" ;; esac

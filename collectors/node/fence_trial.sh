@@ -1,8 +1,8 @@
 #!/bin/sh
 # Asks a fence agent for the power state of a node, with the arguments and the environment that Pacemaker's fencer would
-# give it.  A part of the program that runs on a cluster node; see node.sh and ../fence_trial.py.
+# give it.  Part of the node program; see node.sh and ../fence_trial.py.
 #
-# Given are device, agent, target and plug; shapes, with a line "NAME EXPRESSION" for each parameter of the device that
+# Inputs: device, agent, target and plug; shapes, with a line "NAME EXPRESSION" for each parameter of the device that
 # may be passed on; and plug_shapes, the same for the names under which the plug may be.  The last line of the output is
 # "exit STATUS", or "refused WHY NAME" if the agent was not run.  No value appears in a command line.
 #
@@ -48,7 +48,7 @@ read_fence_parameter() {
 
 has_shape() { printf '%s\n' "$1" | grep -a -q -E -x -e "$2"; }
 
-# Adds the parameter $1 to the arguments, or ends the trial if its value has not the shape $2.
+# Adds the parameter $1 to the arguments, or ends the trial if its value does not match the regex $2.
 add_fence_parameter() {
     read_fence_parameter "$1"
     case $1:$given in port:dynamic | plug:dynamic | "$plug_name:dynamic" | port: | plug:) return ;; esac
@@ -76,7 +76,7 @@ run_fence_agent() {
         env -i /bin/sh -c 'while IFS= read -r _set && [ -n "$_set" ]; do command export "$_set" 2>/dev/null; done; exec "$0"' "$agent_file"
 }
 
-# Prints the fencer's environment, a variable a line.  With PCMK_service, agents drop their own short timeouts.
+# Prints the fencer's environment, one variable per line.  With PCMK_service, agents drop their own short timeouts.
 fencer_environment() {
     echo PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
     running_fencer_environment || { configured_environment; echo PCMK_service=pacemaker-fenced; }
@@ -95,8 +95,8 @@ running_fencer_environment() {
     return 1
 } 2>/dev/null
 
-# Says whether the process in whose folder we are is this node's fencer.  Anybody can give a process that name, and
-# root must not run an agent in an environment of their choice.
+# Succeeds if the current /proc directory belongs to this node's fencer.  Anybody can give a process that name, and root
+# must not run an agent in an environment of their choice.
 is_own_fencer() {
     grep -q -x 'Uid:\([[:space:]]0\)\{4\}' status || return
     [ "$(readlink ns/pid)" = "$(readlink /proc/self/ns/pid)" ] || return

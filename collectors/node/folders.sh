@@ -1,12 +1,11 @@
 #!/bin/sh
-# Sends the files below a folder that changed in the window.  A part of the program that runs on a cluster node; see
-# node.sh.
+# Sends the files below a directory that changed in the window.  Part of the node program; see node.sh.
 #
-# Given are from and to; of node.sh: work, make_box, stamp; of logs.sh: lines_with, send; and all of rights.sh.
+# Inputs: from and to; from node.sh: work, make_box, stamp; from logs.sh: lines_with, send; and all of rights.sh.
 
 : "${from:=0}" "${to:=0}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
 
-# Sends the files below the folder $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
+# Sends the files below the directory $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
 folder() {
     stamp
     began=$stamp rc=127
@@ -29,7 +28,8 @@ send_newest() {
     done
 }
 
-# Prints "CHANGED SIZE /BELOW/ NAME" of the files in folder $1, and in the folders in it, that changed in the window.
+# Prints "CHANGED SIZE /BELOW/ NAME" of the files in directory $1, and in the directories in it, that changed in the
+# window.
 changed_in_window() {
     (
         reach "$1/." || exit
@@ -44,7 +44,7 @@ changed_in_window() {
     ) 2>/dev/null
 }
 
-# Prints the ordinary files whose names begin with $2, three folders deep; $1 is the path of the current folder.
+# Prints the ordinary files whose names begin with $2, three directories deep; $1 is the path of the current directory.
 plain_files() {
     for file in "$2"*; do
         if [ -h "$file" ]; then leave_out "$1/$file" 'a link; in this folder none is followed'; continue; fi
@@ -56,11 +56,11 @@ plain_files() {
     done
 }
 
-# Sends those of the chosen files that are in the folder $2, which is $3 in the list, as out/$1/...
+# Sends those of the chosen files that are in the directory $2, which is $3 in the list, as out/$1/...
 send_files() {
     reach "$2." || return
     if [ -n "$strict" ]; then send_each "$@"; return; fi
-    # One tar for all, which gets the folder as descriptor 6: a process a file would be many.
+    # One tar for all files, which avoids a process per file; it gets the directory as descriptor 6.
     exec 6<.
     case $leaf in ./*) leaf=/proc/self/fd/6/$leaf ;; esac
     files_box=$(mktemp -d "$box/XXXXXX") && cd "$files_box" || return
@@ -85,7 +85,7 @@ send_each() {
     done <"$box/chosen"
 }
 
-# Sends the traces of agents from the folders that the CIB names (parameter trace_dir).
+# Sends the traces of agents from the directories that the CIB names (parameter trace_dir).
 traces_elsewhere() {
     traces_seen=
     lines_with trace_dir "$@" | while IFS= read -r traces_line; do
@@ -97,7 +97,7 @@ traces_elsewhere() {
     done
 }
 
-# Sends the status lines of the folders.
+# Sends the status lines of the directories.
 send_folder_status() {
     make_box folder-status
     mv "$work/folders" "$box/status/"

@@ -6,7 +6,7 @@ from typing import NamedTuple
 class Item(NamedTuple):
     """One file of the bundle, and the command whose output it keeps."""
 
-    file: str  # inside the node's folder of the bundle
+    file: str  # inside the node's directory of the bundle
     command: str
     touches: str = ""  # what the command may change or start on the node; NOTHING where it reads only
     limit_s: int = 10  # a hanging command is ended then; limits.sh says what hangs

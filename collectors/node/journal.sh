@@ -1,11 +1,11 @@
 #!/bin/sh
 # Sends the journal of a cluster node from its newest entry backwards, while journalctl writes it: it can be gigabytes,
-# and the private folder is in memory.  A part of the program that runs on a cluster node; see node.sh.
+# and the private directory is in memory.  Part of the node program; see node.sh.
 #
 # `journalctl --since TIME -n N` prints the oldest N entries of the window in many versions, so -r is used, and the
 # receiver puts the entries in order.  journalctl waits on descriptor 9 between `journal` and `older_journal`.
 #
-# Given are from, to and cap; journal_entries, the command of the item journal.log, which prints the entries since
+# Inputs: from, to and cap; journal_entries, the command of the item journal.log, which prints the entries since
 # journal_from in the form journal_form (it calls journal_time), with the options that it gets.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${work=}" "${box=}" "${stamp=}" "${rc=}" "${piece_bytes=}"
@@ -31,7 +31,7 @@ journal_time() {
     if [ "$journal_clock" = @ ]; then echo "@$1"; else date -d "@$1" '+%Y-%m-%d %H:%M:%S'; fi
 }
 
-# Sends the newest entries: a small piece, which a slow node has soon, and a whole one.
+# Sends the newest entries: first a small piece, which even a slow node delivers quickly, then a full one.
 journal() {
     make_box journal
     stamp

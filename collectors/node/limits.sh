@@ -1,17 +1,16 @@
 #!/bin/sh
-# Tells a command that hangs from one that is slow, ends the first and waits for the second.  A part of the program that
-# runs on a cluster node; see node.sh.  It uses processes.sh.
+# Time limits that kill hung commands but wait for slow ones.  Part of the node program; see node.sh.  It uses
+# processes.sh.
 #
-# Given is item_timeout: the limits are written for 10, and grow with it.  A command that has reached its limit goes on
-# while it uses the processor or reads from a disk, and while the node is slow at starting processes; at most for 11 times
-# its limit.
+# Input: item_timeout; the limits assume 10, and scale with it.  A command may exceed its limit while it uses the CPU or
+# reads from disk, or while the node is slow to start processes, up to 11 times the limit.
 
 : "${work=}" "${box=}" "${stamp=}" "${item_timeout:=10}" "${turn_file=}" "${effort=}" "${running=}" "${lane=}"
 
 slowest_pace=6
-extensions=5  # limits that a command gets on top, while it works
+extensions=5  # extra multiples of its limit that a busy command gets
 
-# Makes this shell the lane $1, which runs one command after the other: `bounded` waits in it, `watch` wakes it.
+# Makes this shell the worker ("lane") $1, which runs commands in sequence: `bounded` waits in it, and `watch` wakes it.
 begin_lane() {
     lane=$1 turn_file=$work/turn.$1
     read -r lane_pid _ </proc/self/stat
@@ -46,7 +45,7 @@ wait_or_end() {
             [ $((wait_gone += 1)) -lt 2 ] || break
             continue
         fi
-        # It may have been woken a moment too late for the command before.
+        # The wake-up may have been meant for the previous command.
         [ "${stamp%.*}" -ge "$bounded_due" ] || continue
         if hangs "$1"; then rc=timed-out; break; fi
         wake_later
@@ -55,7 +54,7 @@ wait_or_end() {
     [ "$rc" != timed-out ] || kill_job "$1"
 } 2>/dev/null
 
-# Succeeds if process $1 has had its time.
+# Succeeds if process $1 has exceeded its limit, including any extension.
 hangs() {
     hangs_for=$((${stamp%.*} - bounded_began)) hangs_effort=$bounded_effort
     effort_of "$1"
@@ -84,7 +83,7 @@ limited() {
     [ ! -e "$box/stopped.$1" ] || rc=timed-out
 }
 
-# Runs one command of an item with a limit of its own: if it hangs, the item goes on, and is timed out in the end.
+# Runs one command of an item with a limit of its own: if it hangs, the item continues, and is timed out in the end.
 # The exit status is then 124.  The command has no standard input, and no two steps of an item run at the same time.
 # step_name, if it is set, names the command for the user.
 step() {
@@ -100,14 +99,14 @@ step() {
     return $step_rc
 }
 
-# Makes the current item one that has timed out, for the reason $1.
+# Marks the current item as timed out, for the reason $1.
 note_timeout() {
     [ -n "$turn_file" ] || return 0
     echo "$1" >>"$box/err/$limited_name"
     : >"$box/stopped.$limited_name"
 }
 
-# Wakes each lane that is due, and every other second tells on descriptor 5 what is waited for.
+# Wakes each lane that is due, and every other second reports the running commands on descriptor 5.
 watch() {
     trap '' TERM HUP INT PIPE
     read -r watch_pid _ </proc/self/stat
@@ -132,7 +131,7 @@ wake_lanes() {
     done
 }
 
-# Sets watch_names if what has no limit, such as sending a log, gets on.
+# Sets watch_names if work without a time limit, such as sending a log, is making progress.
 name_other_work() {
     effort_of $$ "$watch_pid"
     [ -z "$running" ] && [ "$effort" = "$watch_effort" ] || watch_names='its files'

@@ -1,18 +1,17 @@
 #!/bin/sh
 # shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
-# Finds the logs of a cluster node, and sends them, each cut to the window and from its end backwards.
-# A part of the program that runs on a cluster node; see node.sh, and window.sh for how a log is cut.
+# Finds the logs of a cluster node, and sends them, each cut to the window and from its end backwards.  Part of the node
+# program; see node.sh, and window.sh for how a log is cut.
 #
-# Given are ha_logs and extra_logs (the files that the user named, one a line), from, to and cap; of node.sh: box, work, copy, have, limited,
-# stamp; of rights.sh: reach, opened, leave_out.
+# Inputs: ha_logs and extra_logs (the files that the user named, one per line), from, to and cap; from node.sh: box,
+# work, copy, have, limited, stamp; from rights.sh: reach, opened, leave_out.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}" "${piece_bytes:=0}"
 : "${item_files=}"
 
 longest_name=95  # with "out/", what fits into one block of a tar header
 
-# Prints the files that are logs of this node, one a line: those that the user named, those that the configuration
-# names, and those where they usually are.
+# Prints the paths of this node's logs, one per line: the user's, the configured ones, and the usual locations.
 log_paths() {
     if [ -s "$work/log-paths" ]; then cat "$work/log-paths"; return; fi
     printf '%s\n' "$ha_logs" "$extra_logs"
@@ -38,13 +37,13 @@ one_a_line() {
     done
 }
 
-# Passes on the lines that fit the expression $1; all lines where there is no grep, which is there for speed alone: a
-# shell reads byte by byte.
+# Prints the input lines that match the regex $1, or all lines if grep is missing.  This is only a prefilter for speed,
+# since a shell reads byte by byte.
 matching() {
     if have grep; then grep -a -e "$1"; else cat; fi
 }
 
-# Prints the lines of the files $2... that fit the expression $1.
+# Prints the lines of the files $2... that match the regex $1.
 lines_with() {
     lines_fit=$1
     shift
@@ -142,7 +141,7 @@ older_logs() (
     cd / && send_from_box err/logs status/logs
 )
 
-# Reaches the file log_id, if it still has log_end bytes.
+# Resolves the file log_id again, if it still has at least log_end bytes.
 reach_again() {
     while read -r again_size _ again_id again_path; do
         [ "$again_id" = "$log_id" ] || continue
@@ -167,7 +166,7 @@ asked_but_missing() {
     done
 }
 
-# Says whether the file $1 is there, or may be, and this user may not read it.
+# Succeeds if the file $1 exists, or may exist, and this user cannot read it.
 hidden() {
     if [ -e "$1" ]; then [ ! -r "$1" ]; else [ -d "${1%/*}" ] && [ ! -x "${1%/*}" ]; fi
 }
@@ -179,7 +178,7 @@ unreadable_logs() {
     done
 }
 
-# Sends the newest piece of the log log_path, which was reached, of log_size bytes, that was last written to at log_changed.
+# Sends the newest piece of log_path, which `reach` has resolved; log_size and log_changed are its size and mtime.
 log() {
     stamp
     began=$stamp
@@ -214,7 +213,7 @@ log_done() {
     send_from_box "$@" status/log
 }
 
-# Prints the end of the log's part that is in the window, and writes into $box/remains what is before it.
+# Prints the end of the log's part in the window, and records the remaining range in $box/remains.
 newest_piece() {
     part_of "$log_size" >"$box/remains"
     read -r newest_start newest_length newest_cut <"$box/remains"
@@ -225,13 +224,13 @@ newest_piece() {
     [ $newest_bytes = 0 ] || bytes_of $newest_begin $newest_bytes 2>/dev/null
 }
 
-# Prints $2 bytes from byte $1 on of the file that was reached.
+# Prints $2 bytes from byte $1 on of the file that `reach` resolved.
 bytes_of() {
     if [ "$1" = 0 ]; then opened head -c "$2"; return; fi
     opened dd bs=65536 skip=$(($1 / 65536)) | tail -c +$(($1 % 65536 + 1)) | head -c "$2"
 }
 
-# Sends a rotated log as it is: to look into it costs as much as to send it.  Fails if it begins after the window.
+# Sends a compressed log whole, since cutting it would cost as much as sending it.  Fails if it begins after the window.
 packed() {
     rc=0
     packed_first=$(opened "$1" -dc 2>/dev/null | head -n 20 | first_time)
@@ -239,7 +238,7 @@ packed() {
     if [ "$log_end" -gt "$cap" ]; then rc=skipped; else send "$name" "$log_changed" 0 "$log_end" | compress; fi
 }
 
-# Sets name: the file in the bundle; a log whose name an item or another log has is named after its path.
+# Sets name: the log's file name in the bundle.  If that is taken, the name is derived from the full path.
 log_name() {
     name=${1##*/}
     case $name in ha-log) name=ha-log.txt ;; esac
@@ -249,17 +248,17 @@ log_name() {
     names="$names$name "
 }
 
-# Sends $4 bytes from byte $3 on of the file that was reached, as out/$1 or $5/$1 with the time $2; nothing is copied
-# for it.
+# Sends $4 bytes from byte $3 on of the file that `reach` resolved, as out/$1 or $5/$1 with the time $2; nothing is
+# copied for it.
 send() {
-    # A file of that size which occupies nothing: tar makes the header of it.
+    # A sparse file of that size, from which tar makes the header.
     rm -f "$box/out/$1"
     dd if=/dev/null of="$box/out/$1" bs=1 count=0 seek="$4" 2>/dev/null
     touch -d "@$2" "$box/out/$1"
     tar -cf - -C "$box" "${5:-out}/$1" 2>/dev/null | dd bs=512 count=1 2>/dev/null
     {
         bytes_of "$3" "$4"
-        cat /dev/zero  # fills the last block, and what a log that was just emptied no longer has
+        cat /dev/zero  # pads the last block, and a log that was just truncated
     } </dev/null 2>/dev/null | head -c $((($4 + 511) / 512 * 512))
     rm -f "$box/out/$1"
 }

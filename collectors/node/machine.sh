@@ -1,7 +1,7 @@
 #!/bin/sh
-# Prints what happened to the machine in the window: boots, crashes, denials, load, cron jobs and timers; and the state of
-# its security modules and bonds.  A part of the program that runs on a cluster node; see node.sh.  It uses logs.sh,
-# window.sh, changes.sh and rights.sh.
+# Prints what happened to the machine in the window: boots, crashes, denials, load, cron jobs and timers; and the state
+# of its security modules and bonds.  Part of the node program; see node.sh.  It uses logs.sh, window.sh, changes.sh and
+# rights.sh.
 #
 # Sources: journalctl(1), systemd-pstore(8), sar(1), auditd.conf(5), sestatus(8); sos's plugins kdump, kernel and sar.
 
@@ -46,7 +46,7 @@ boots_that_ended() {
     }
 }
 
-# Prints the last lines of each of them.  systemd before 234 knows no microseconds in ISO 8601.
+# Prints the last lines of each boot that ended in the window.  systemd before 234 lacks short-iso-precise.
 boot_ends() {
     # shellcheck disable=SC2046  # IDs
     set -- $(boots_that_ended)
@@ -83,7 +83,7 @@ crash_messages() {
     recent_ends 5 "${crash_folder:-/var/crash}"/*/vmcore-dmesg.txt /var/crash/*/dmesg /var/crash/*/dmesg.*
 }
 
-# Prints those that the firmware kept; systemd moves them to the disk at the next boot, and joins their parts.
+# Prints the kernel messages in pstore; systemd moves them to disk at the next boot, and joins their parts.
 pstore_messages() {
     recent_ends 20 /sys/fs/pstore/dmesg-*[0-9] /sys/fs/pstore/console-* /var/lib/systemd/pstore/dmesg-*[0-9] \
         /var/lib/systemd/pstore/console-* /var/lib/systemd/pstore/dmesg.txt /var/lib/systemd/pstore/*/dmesg.txt \
@@ -121,7 +121,7 @@ denials() {
     done | matching 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' | denials_in_window | tail -n $most_denials
 }
 
-# Other records of the audit log have command lines and what was typed.
+# Keeps only the denials in the window; other audit records contain command lines and keystrokes.
 denials_in_window() {
     while IFS= read -r denial; do
         case ${denial%%audit(*} in *type=AVC\ * | *type=USER_AVC\ *) ;; *) continue ;; esac
@@ -186,7 +186,7 @@ jobs_that_ran() {
         head -n $most_jobs | tac | without_arguments
 }
 
-# Passes on the lines that tell of a run.  Of a cron job's command, the programs and paths are kept; "..." replaces the rest.
+# Keeps the lines that report a job run.  In a cron command, "..." replaces all but programs and paths.
 without_arguments() {
     set -f
     while IFS= read -r job_line; do

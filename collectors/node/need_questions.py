@@ -1,7 +1,7 @@
-"""Turns the needs that the nodes have recorded into calls of need_tests.sh.
+"""Builds the need_tests.sh calls that test the services' recorded needs: paths, libraries, accounts and hosts.
 
-Every node tests all of them, so a need counts as unmet only if the node that runs the service passes the same test.  The
-words come from other nodes, and only plain ones become part of a program.
+Every node tests all needs, so a need counts as unmet only if the node that runs the service passes the same test.  The
+values come from other nodes, so only those with safe characters are put into the program.
 """
 
 import posixpath
@@ -16,7 +16,7 @@ _ROW = when_used(
     r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])"
 )
 _VERSIONED = when_used(r"\d\.\d+\.(?:so|jar)$")
-_MOST_BYTES = 4 << 20  # that are read of one node's needs
+_MOST_BYTES = 4 << 20  # read from one node's needs.txt
 _MOST_PATHS, _MOST_NAMES = 5000, 60
 
 RecordedNeeds = dict[str, dict[str, set[str]]]  # the first word of each row, by resource and kind

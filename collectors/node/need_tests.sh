@@ -1,7 +1,7 @@
 #!/bin/sh
-# Tests on this node what the services need on any node.  A part of the program that runs on a cluster node; see needs.sh.
-# need_questions.py writes the calls.  No file is opened or created: the kernel is asked what an account may do, so ACLs
-# and the options of mounts count.
+# Tests on this node what the services need on any node.  Part of the node program; see needs.sh.  need_questions.py
+# writes the calls.  No file is opened or created: the kernel is asked what an account may do, so ACLs and the options
+# of mounts count.
 #
 # Sources: access(2), tmpfiles.d(5), ldconfig(8), getent(1).
 

@@ -1,9 +1,10 @@
 #!/bin/sh
-# Prints what each service needs on this node; never the content of a file.  A part of the program that runs on a cluster
-# node; see node.sh.  It uses needs_of_processes.sh, needs_in_files.sh, resources.sh and paths.sh.
+# Prints what each service needs on this node; never the content of a file.  Part of the node program; see node.sh.  It
+# uses needs_of_processes.sh, needs_in_files.sh, resources.sh and paths.sh.
 #
-# The functions pass on rows "KIND RESOURCE WORD..."; docs/bundle.md lists the kinds.  Each step serves all resources at
-# once, since starting a program costs more than the work.  Kinds in capitals are for a later step, and stay on the node.
+# The functions exchange rows "KIND RESOURCE WORD..."; docs/bundle.md lists the kinds.  Each step handles all resources
+# at once, since starting a program costs more than the work.  Upper-case kinds are intermediate, and never leave the
+# node.
 #
 # Sources: systemd.exec(5), systemd.unit(5), systemctl(1).
 
@@ -116,7 +117,7 @@ needs_of_agent() {
     for declared_path in $(usual_configuration "$3") "/etc/${3%%[@.]*}d.conf"; do echo "PATH $declared_id usual $declared_path -"; done
 }
 
-# Reads the output of `systemctl show`, in which the units stand in the order of the resources in `ids`.
+# Reads the output of `systemctl show`, in which the units appear in the order of the resources in `ids`.
 settings_of_units='
 function each(kind, before, after,  words, n, i) {
     n = split(value, words, " ")

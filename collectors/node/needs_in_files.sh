@@ -1,6 +1,6 @@
 #!/bin/sh
-# Follows the paths that a service names, and reads its configurations and scripts for further needs.  A part of the
-# program that runs on a cluster node; see needs.sh.  It uses needs_in_text.sh and rights.sh.
+# Follows the paths that a service names, and reads its configurations and scripts for further needs.  Part of the node
+# program; see needs.sh.  It uses needs_in_text.sh and rights.sh.
 #
 # Sources: getent(1), openssl-x509(1), openssl-pkey(1), ld.so(8); where Python and Perl look for modules.
 
@@ -8,7 +8,7 @@
 
 : "${work=}" "${need_rows=}" "${needs_in_text=}" "${checksum_key=}" "${nodes=}" "${own_id=}" "${switcher=}"
 
-# Works on the rows in capitals that are new, until they lead to no further file.
+# Processes the new intermediate (upper-case) rows, until they lead to no further file.
 needs_in_files() {
     for _ in 1 2 3 4 5 6; do
         awk '$1 == "DONE" { total = 0; round++ }
@@ -50,7 +50,7 @@ found_pattern() {
     esac
 }
 
-# Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may be no path.
+# Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may be not a path.
 found_path() {
     case $2 in *[!A-Za-z0-9._@+~/-]*) return ;; esac
     [ -e "$2" ] || case $1:$2 in
@@ -111,8 +111,8 @@ found_environment() {
     done
 }
 
-# Looks for a module without running the service's interpreter.  Those of the standard library come with that.
-# shellcheck disable=SC2086  # lists of folders
+# Looks for a module without running the service's interpreter.  The standard library is not searched.
+# shellcheck disable=SC2086  # lists of directories
 found_module() {
     case $found_kind in
     perl) set -- /usr/local/share/perl* /usr/local/share/perl/* /usr/share/perl5 /usr/*/perl5/vendor_perl /usr/lib/*-gnu/perl5/* ;;
@@ -148,7 +148,7 @@ scan_new_files() {
     } | awk -v folder="$work/need-scan" -v nodes="$nodes ${this_node-}" "$needs_in_text" "$need_rows" -
 }
 
-# Prints "PATH:LINE" for the lines of text files that are no comments.  nobody reads all public files in one go.
+# Prints "PATH:LINE" for the non-comment lines of text files.  The user nobody reads all public files in one call.
 lines_of_files() (
     lines_wanted='^#!\|^[[:space:]]*[^#;[:space:]]' work='' account=''
     # shellcheck disable=SC2034  # for as_account
@@ -160,7 +160,7 @@ lines_of_files() (
     done
 ) 4>&1
 
-# Prints the keyed checksums of the normalised texts, which `needs_in_text` has put into the private folder.
+# Prints the keyed checksums of the normalised texts, which `needs_in_text` has put into the private directory.
 file_digests() {
     [ -n "$checksum_key" ] || return 0
     printf 'name %s' "$checksum_key" | (cd "$work/need-scan" && sha256sum - text.*) | awk 'NR == FNR { sum[$2] = substr($1, 1, 10); next }
@@ -188,7 +188,7 @@ resolved_hosts() {
     }
 }
 
-# Prints when each certificate ends, and a checksum of the public key in each certificate and key file.
+# Prints when each certificate expires, and a checksum of the public key in each certificate and key file.
 certificates_and_keys() {
     awk '$1 == "TLS" && !seen[$0]++ && ++count <= 40' | while read -r _ tls_resource tls_path; do
         case $tls_path in *.key | *key.pem) public_half_of_key ;; *) end_of_certificate ;; esac </dev/null
@@ -202,7 +202,7 @@ end_of_certificate() {
     print_public_key certified
 }
 
-# A key that openssl does not know is a secret that the nodes share.
+# A key file that is not PEM is treated as a secret that the nodes share.
 public_half_of_key() {
     if work='' read_file "$tls_path" grep -q -e '-----BEGIN'; then
         tls_text=$(work='' read_file "$tls_path" openssl pkey -pubout -passin pass:) && tls_text=${tls_text#*BEGIN} && print_public_key key

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Finds paths, hosts, ports, modules and commands in configurations and scripts of any syntax.  A part of the program that
-# runs on a cluster node; see needs_in_files.sh.
+# Finds paths, hosts, ports, modules and commands in configurations and scripts of any syntax.  Part of the node
+# program; see needs_in_files.sh.
 #
 # The program reads the rows so far, and then lines "PATH:TEXT".  Of a setting that may hold a secret, it passes on only a
 # path that exists.  For the checksums it writes each text in three forms: plain (without comments, blanks and secrets),
@@ -161,7 +161,7 @@ function normalise(text,  name) {
     }
 }
 
-# Notes the rules of common syntaxes that a line breaks.  They count only if the file keeps them on another node.
+# Notes which common syntax rules a line breaks.  They count only if the same file obeys them on another node.
 function note_syntax(text) {
     if (text !~ /[;{}]$/) broken["terminator"]
     if (text !~ /[=:]|^\[.*\]$|^[-!@.]|^[a-z_-]+$|^include/) broken["assignment"]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints what the processes of each running resource use.  A part of the program that runs on a cluster node; see needs.sh.
+# Prints what the processes of each running resource use.  Part of the node program; see needs.sh.
 #
 # Sources: proc(5), proc_net_tcp of the kernel's documentation.
 
@@ -7,8 +7,9 @@
 
 : "${work=}" "${need_rows=}"
 
-# Prints "PID RESOURCE" for the processes in a resource's unit, with its name in their environment or in its pid file, and for
-# their children.  An agent's monitor is none of them, nor is a process that only inherited the number in an old pid file.
+# Prints "PID RESOURCE" for the processes in a resource's unit, with its name in their environment or in its pid file,
+# and for their children.  Monitor operations are excluded, and so are processes that just reuse the number in a stale
+# pid file.
 members_of_resources='
 $1 == "UNIT" { of_unit[$3] = $2 }
 $1 == "AGENT" { known[$2] }
@@ -90,7 +91,7 @@ needs_of_processes() {
     [ ! -s "$work/need-scan/members" ] || views_of_processes <"$work/need-scan/members" | awk "$uses_of_processes" "$work/need-scan/members" -
 }
 
-# Reads the pid files of the resources that are no units.  A server that sets its title overwrites its environment.
+# Reads the pid files of the resources that are not units.  A server that sets its title overwrites its environment.
 numbers_in_pid_files() {
     awk '$1 == "UNIT" { unit[$2] } $1 == "PIDFILE" && !($2 in unit) && !seen[$0]++' | while read -r _ pid_resource pid_path; do
         pid_number=$(work='' read_file "$pid_path" head -n 1 </dev/null)

@@ -1,24 +1,24 @@
 #!/bin/sh
 # Runs on a cluster node: collects the items of collected_items.py, and streams them to standard output.
 #
-# program.py puts the settings and the other .sh files before this file and a function for each item
-# after it; ssh feeds the result to `/bin/sh -s`.  It needs a POSIX sh, tar and coreutils; other
-# programs (zstd, ionice, those that the items call) are used where they are installed.  It writes
-# only into one private folder, in memory where there is a tmpfs, and always removes it.
+# program.py puts the settings and the other .sh files before this file and a function for each item after it; ssh feeds
+# the result to `/bin/sh -s`.  It needs a POSIX sh, tar and coreutils; other programs (zstd, ionice, those that the
+# items call) are used where they are installed.  It writes only into one private directory, in memory where there is a
+# tmpfs, and always removes it.
 #
-# The stream: one line "ha-report-stream 1 COMPRESSOR TIME NODE UID", then tar, compressed in frames that are
-# sent as soon as they are complete: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, a line
-# an item: "NAME EXIT_STATUS BEGIN END", in seconds since the node was booted.
-# A long log comes in pieces, the newest first, and is complete with its status: each old/NAME ends where the one
-# before began, and each rev/NAME goes on with entries in reverse order.  err/left-out has a line "PATH<tab>WHY" for
-# each file that rights.sh did not read.  On standard error, lines "ha-report-waits: WHAT" say that the node gets on.
+# The stream: one line "ha-report-stream 1 COMPRESSOR TIME NODE UID", then tar, compressed in frames that are sent as
+# soon as they are complete: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, one line per
+# item: "NAME EXIT_STATUS BEGIN END", in seconds since the node was booted.  A long log comes in pieces, the newest
+# first, and is complete with its status: each old/NAME ends where the one before began, and each rev/NAME continues
+# with entries in reverse order.  err/left-out has a line "PATH<tab>WHY" for each file that rights.sh did not read.  On
+# standard error, lines "ha-report-waits: WHAT" say that the node is making progress.
 #
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.
 
 : "${from:=0}" "${to:=0}" "${asked:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${nodes=}" "${lanes:=4}" "${stamp=}"
 : "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}" "${piece_bytes=}"
 
-piece_bytes=2097152  # of a log, that the private folder holds at a time
+piece_bytes=2097152  # of a log, that the private directory holds at a time
 slow_after=30        # seconds that the items of a slow node take; those of a healthy one take 1 to 3
 
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/sbin
@@ -27,8 +27,8 @@ umask 077
 
 # ---- items
 
-# Runs an item of a phase, given as file, limit in seconds, function, and the programs or paths of which it needs one.
-# All lanes go through the list, and the first to get to an item takes it.
+# Runs one item.  Arguments: file, limit in seconds, function, and programs or paths of which one must exist.  All lanes
+# (parallel workers) walk the same list, and the first to reach an item runs it.
 item() {
     claim "$box/taken.$1" || return 0
     item_file=$1 item_limit=$2 item_function=$3
@@ -68,7 +68,7 @@ any_there() {
     return 1
 }
 
-# Makes the folder $box, which holds files until they are sent.
+# Makes the directory $box, which holds files until they are sent.
 make_box() {
     box=$work/$1
     mkdir "$box" "$box/out" "$box/err" "$box/status"
@@ -93,7 +93,7 @@ phase() {
     done
     echo "$1" >"$work/taking"
     for phase_pid in $phase_pids; do
-        # bash can miss the end of a child that coincides with a signal, and would then wait for ever.
+        # bash can miss the end of a child that coincides with a signal, and would then wait forever.
         while woken=''; kill -0 "$phase_pid" 2>/dev/null && ! wait "$phase_pid" && [ -n "$woken" ]; do
             send_finished "$1"
         done
@@ -129,7 +129,7 @@ end_phase() {
     [ "$items_took" -lt $slow_after ] || lanes=2
 }
 
-# Ends the item on a slow node, for what a report rarely needs.
+# Skips the current item if the node is slow; for items that a report rarely needs.
 unless_slow() {
     [ -z "$patient" ] && [ "${items_took:-0}" -ge $slow_after ] || return 0
     echo 'the node is slow, and a report rarely needs it' >&2
@@ -155,7 +155,7 @@ copy_all() {
     return $copied
 }
 
-# Prints the name of the file $1, and what the program $2... makes of it.
+# Prints the name of the file $1, then the output of the program $2... with that file as its input.
 show_file() {
     (
         reach "$1" && opened true || exit
@@ -230,9 +230,9 @@ on_dc() {
     exit 127
 }
 
-# ---- the whole
+# ---- setup and main
 
-# Makes the private folder, in memory if there is a place with 4 MB to spare.
+# Makes the private directory, in memory if there is a place with 4 MB to spare.
 make_work() {
     for place in ${TMPDIR:+"$TMPDIR"} /dev/shm /run /tmp /var/tmp "$HOME"; do
         work=$(mktemp -d "$place/ha-report.XXXXXXXXXX" 2>/dev/null) || continue
@@ -281,7 +281,7 @@ main() {
     choose_compressor
     choose_switcher
     note_closed_folders
-    note_groups hacluster  # it owns the folders of Pacemaker
+    note_groups hacluster  # it owns the directories of Pacemaker
     now=$(date +%s) this_node=$(uname -n) own_id=$(id -u) items_took=0
     # The window is given by the clock of the machine that collects.  If this node's clock differs by more than a minute,
     # the window is shifted.  A slow login looks like a clock that is ahead, and must not cost the start of the window.

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Prints owner, mode and times of the paths that services need, and never their content.  A part of the program that
-# runs on a cluster node; see node.sh.  It uses resources.sh, failures.sh, service_config.sh and rights.sh.
+# Prints owner, mode and times of the paths that services need, and never their content.  Part of the node program; see
+# node.sh.  It uses resources.sh, failures.sh, service_config.sh and rights.sh.
 #
-# Given is checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
+# Input: checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
 # environment: printf is built into the shell.
 #
 # Sources: stat(1); where Debian, Red Hat and SUSE have the configurations of services.
@@ -16,7 +16,7 @@ largest_checked=262144  # bytes of a file that gets a checksum
 smallest_measured=128   # the size of a smaller file could be the length of a password
 
 # Prints the absolute paths among the words of standard input, each after the text $1; $2 has more characters of paths.
-# Of a path with a variable or a pattern, only the folder before that is known.
+# Of a path with a variable or a pattern, only the directory before that is known.
 paths_among() {
     tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
         among_word=${among_word%%&&*} among_word=${among_word%&quot} among_word=${among_word%&apos}
@@ -102,7 +102,7 @@ unit_prerequisites() {
     done | tr '!' ' '
 }
 
-# Prints the configuration files of the services, and what lies beside them.
+# Prints the configuration files of the services, and the other files in their directories.
 configuration_paths() {
     {
         parameter_paths | while IFS= read -r beside; do
@@ -123,7 +123,8 @@ configuration_paths() {
 
 files_in() { [ ! -d "$1" ] || list_folder "$@" | head -n 80; }
 
-# Prints what fits the pattern $2 in the folder $1, and in the folders below it, one level for each word of $3.
+# Prints what matches the pattern $2 in the directory $1, and in the directories below it, one level for each word of
+# $3.
 list_folder() (
     # shellcheck disable=SC2030  # nothing is noted as left out
     work=''
@@ -139,7 +140,7 @@ list_folder() (
     done
 )
 
-# Sets remote_folders and automatic_folders.  The server of the first may be down; to look into the second mounts them.
+# Sets remote_folders (network mounts, whose server may be down) and automatic_folders (autofs, mounted on access).
 note_mounts() {
     remote_folders='' automatic_folders=''
     while read -r _ mount_folder mount_type _; do
@@ -151,7 +152,7 @@ note_mounts() {
     done </proc/mounts
 }
 
-# Succeeds if the path $1 is one of the folders $2..., or below one.
+# Succeeds if the path $1 is one of the directories $2..., or below one.
 is_below() {
     below_path=$1/
     shift
@@ -161,10 +162,10 @@ is_below() {
     return 1
 }
 
-# shellcheck disable=SC2086  # lists of folders
+# shellcheck disable=SC2086  # lists of directories
 is_remote() { is_below "$1" $remote_folders $automatic_folders; }
 
-# Prints the status of all paths that this node knows to matter, the most telling first.
+# Prints the status of all relevant paths on this node, the most important first.
 # shellcheck disable=SC2031  # see list_folder
 service_paths() {
     note_mounts
@@ -179,8 +180,8 @@ service_paths() {
     } 2>/dev/null | statuses
 }
 
-# Prints the status of each path of standard input, and of the folders above it.  A path after "?" is a guess, and is left
-# out if it does not exist.
+# Prints the status of each path of standard input, and of the directories above it.  A path after "?" is a guess, and
+# is left out if it does not exist.
 statuses() {
     note_mounts
     stamp
@@ -192,12 +193,12 @@ statuses() {
 "; else with_parents "$status_path" || return 0; fi
     done
     printf %s "$status_later" | while IFS= read -r status_path; do
-        # shellcheck disable=SC2086  # a list of folders
+        # shellcheck disable=SC2086  # a list of directories
         is_below "${status_path#\?}" $automatic_folders || with_parents "$status_path" || break
     done
 }
 
-# Succeeds once the paths have had their time, which is longer on a slow node.
+# Succeeds once the time for examining paths is used up; a slow node gets more.
 out_of_time() {
     stamp
     status_tenths=$(((${stamp%.*} - status_began) * 10))
@@ -207,7 +208,7 @@ out_of_time() {
     note_timeout 'not all paths were looked at'
 }
 
-# Fails once the limits are reached.
+# Prints the status of the path $1 and its ancestors; fails once the limits are reached.
 with_parents() {
     parent=${1#\?} parent=${parent%/} parent_guess=${1%%/*}
     case $parent/ in
@@ -228,7 +229,7 @@ $parent
     done
 }
 
-# Prints the line of the path $1, and succeeds if it exists; with $2, it prints nothing else.
+# Prints the status line of the path $1, and succeeds if it exists; with $2, a missing path prints nothing.
 status_of() {
     # shellcheck disable=SC2030  # nothing is noted as left out: the line says that it is unknown
     status_said=$(work='' && reach "$1" && status_of_leaf "$1" 2>&1)
@@ -259,7 +260,8 @@ status_of_leaf() {
     printf '%s\t%s\t%.23s\n' "${status_line%	*}" "$status_size" "$status_sum"
 }
 
-# Sets status_sum for the file $1, which was reached.  It covers the path, so equal files of other names do not show.
+# Sets status_sum for the file $1, after `reach`.  The hash includes the path, so it does not reveal that two files are
+# equal.
 checksum() {
     case $key_name:$1 in :* | *:/run/* | *:/var/run/* | *:/var/log/* | *.pid | *.log) return ;; esac
     status_hash=$({ { printf '%s %s\n' "$checksum_key" "$1"; opened head -c $largest_checked || echo failed >&4; } | sha256sum; } 4>&1)

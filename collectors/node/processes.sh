@@ -1,5 +1,5 @@
 #!/bin/sh
-# Ends what was started on a cluster node: an item that hangs, or everything.  A part of the program that runs there; see
+# Kills processes that the collector started: those of a hung item, or all of them.  Part of the node program; see
 # node.sh.
 #
 # Formats: /proc/PID/stat of proc(5).
@@ -9,13 +9,13 @@
 # Sets stamp: seconds since the node was booted, which costs no process.  In bash, a signal can interrupt `read`.
 stamp() { read -r stamp _ </proc/uptime || read -r stamp _ </proc/uptime; : "$stamp"; }
 
-# Sets family: process $1 and all below it, from /proc, as ps is not everywhere and has many dialects.
+# Sets family: process $1 and its descendants.  It reads /proc, since ps may be missing and has many dialects.
 family_of() {
     family=" $1 "
     if [ -r "/proc/$1/task/$1/children" ]; then family_by_children; else family_by_parents; fi
 }
 
-# Kernels since 3.5 name a process's children, most of them: a look at the family alone, however many others there are.
+# Most kernels since 3.5 list a process's children, which avoids scanning all processes.
 family_by_children() {
     family_waiting=$family
     while [ -n "${family_waiting# }" ]; do
@@ -50,8 +50,8 @@ family_by_parents() {
     done
 }
 
-# Sets effort: the clock ticks that process $1 and all below it, but for $2, have used, and the pages that they had to read.
-# Sets running if one of them runs, or waits for a processor.
+# Sets effort: the CPU ticks plus major page faults of process $1 and its descendants, except $2.  Sets running if any
+# of them is runnable.
 effort_of() {
     family_of "$1"
     effort=0 running='' effort_without=${2-}
@@ -71,13 +71,13 @@ expect_strays() {
     echo "$strays_from" >"$work/strays"
 }
 
-# Ends those processes: a daemon leaves the family that started it.  Only processes that are new are looked at.
+# Kills the processes marked with HA_REPORT_STRAY, which may have daemonised.  Only new PIDs are checked.
 end_strays() {
     read -r strays_from <"$work/strays" || return 0
     read -r _ _ _ _ strays_to </proc/loadavg
     for stray in /proc/[0-9]*; do
         stray=${stray#/proc/}
-        # The numbers may have begun anew.
+        # PIDs may have wrapped around.
         [ $(((stray > strays_from) + (stray <= strays_to) + (strays_to < strays_from))) -ge 2 ] || continue
         [ -e "/proc/$stray/exe" ] || continue
         case $(tr '\0' ' ' <"/proc/$stray/environ") in *"HA_REPORT_STRAY=$work "*) kill_family "$stray" ;; esac
@@ -85,8 +85,7 @@ end_strays() {
     : >"$work/strays"
 } 2>/dev/null
 
-# Ends process $1 and all below it, but for $2.  They are stopped first: what is born while
-# one looks at /proc would get away.
+# Kills process $1 and its descendants, except $2.  They are stopped first, so that none can fork and escape.
 kill_family() {
     kill_all=' ' kill_before=
     while [ "$kill_all" != "$kill_before" ]; do
@@ -103,7 +102,7 @@ kill_family() {
     kill -KILL $kill_all
 } 2>/dev/null
 
-# Ends process $1, which this shell began in the background, and all below it.  bash would report its end.
+# Kills this shell's background job $1 and its descendants, without bash reporting it.
 kill_job() {
     # shellcheck disable=SC3044  # only where the shell has it
     ! have disown || disown "$1"
@@ -119,8 +118,8 @@ end_rpm() {
     done
 } 2>/dev/null
 
-# Ends all processes of this program but the one that calls this, and removes what it wrote.
-# Only the process that creates the folder `ending` does it: two would stop each other.
+# Ends all processes of this program but the one that calls this, and removes what it wrote.  Only the process that
+# creates the directory `ending` does it: two would stop each other.
 end_all() {
     mkdir "$work/ending" || return
     read -r end_self end_rest </proc/self/stat
@@ -139,7 +138,7 @@ guard() {
 
 finish() {
     trap '' HUP INT TERM PIPE
-    # Where the guard was first, it ends this process, too.
+    # If `guard` started the cleanup first, it kills this process too.
     end_all || sleep 10
     exit "$1"
 }

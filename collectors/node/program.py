@@ -55,19 +55,19 @@ class CollectionScope:
     extra_logs: tuple[str, ...] = ()
     quick: bool = False
     nodes: tuple[str, ...] = ()  # all nodes that are collected from; output that is the same on all comes from the DC
-    wait_s: int = 0  # wait at most so long for a running transition to finish
+    wait_s: int = 0  # maximum wait for a running transition to finish
     cap_bytes: int = CAP_BYTES  # of one log
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
-    login_s: int = 0  # the program may begin so long after `asked_s`
-    is_open: bool = False  # it ends "now": on each node, when that has taken the cluster's status
+    login_s: int = 0  # maximum delay between `asked_s` and the program's start
+    is_open: bool = False  # the window ends when each node has recorded the cluster status
 
 
 def program(window: CollectionScope, only: Collection[str] | None = None, key: str = "") -> str:
     """Return the program for a node; `only` names the items to collect, None means all.
 
-    "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
-    node.  Files get checksums only with a `key`.
+    "logs" and the name of any log stand for all logs, and "NAME/" for a directory.  What is named is collected even
+    from a slow node.  Files get checksums only with a `key`.
     """
     phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
     if window.wait_s:
@@ -112,7 +112,7 @@ def _chosen(rows: tuple[Item, ...], quick: bool, only: Collection[str] | None) -
 
 
 def _flow(phases: dict[str, tuple[Item, ...]], folders: list[Folder], *, logs: bool) -> list[str]:
-    """Return the lines that run the phases in their order."""
+    """Return the lines that run the phases in order."""
     journal = bool(phases["journal"])
     special = {
         "journal": ["journal"] * journal,
@@ -124,7 +124,7 @@ def _flow(phases: dict[str, tuple[Item, ...]], folders: list[Folder], *, logs: b
 
 
 def _folders(folders: list[Folder]) -> str:
-    """Return the line that sends the folders."""
+    """Return the line that sends the directories."""
     calls = [f"folder {folder.name} {shlex.quote(folder.path)} {folder.most};" for folder in folders]
     if any(folder.name == collected_items.TRACES for folder in folders):
         calls.append(f"traces_elsewhere {collected_items.CIB_ON_DISK};")

@@ -1,11 +1,10 @@
 #!/bin/sh
-# Asks programs of a cluster node in the form that changes nothing there.  A part of the program that runs on a
-# cluster node; see node.sh.
+# Queries a node's programs in ways that have no side effects.  Part of the node program; see node.sh.
 #
 # Sources: sosreport's plugins lvm2, networking and firewall_tables; lvm(8), lvm.conf(5), ss(8); in corosync
 # exec/ipc_glue.c, in the kernel Documentation/ABI/testing/sysfs-class-watchdog.
 
-# Says whether the kernel has the modules already, loaded or built in.  To ask for what they know would load them.
+# Succeeds if the kernel modules $@ are loaded or built in.  Otherwise, querying them would load them.
 loaded() {
     for loaded_module; do
         [ -d "/sys/module/$loaded_module" ] ||
@@ -13,7 +12,7 @@ loaded() {
     done
 }
 
-# Says whether the kernel cannot load modules.  It then may have no list of what is built in.
+# Succeeds if the kernel cannot load modules.  It then may have no list of what is built in.
 monolithic() { [ -d /proc/sys/kernel ] && [ ! -e /proc/sys/kernel/modprobe ]; }
 
 # Prints the sockets.  Without its kernel modules, ss is to read /proc, as it does with PROC_ROOT; netstat always does.
@@ -39,10 +38,10 @@ lvm_reports() {
     done
 }
 
-# Runs the command $1 of LVM without locks that it could wait for, and without anything that it writes by the way:
-# repaired metadata, backups of it, caches of devices.  All versions of LVM 2 have these options, and pass over settings
-# that they do not have; 3 is the exit status for options that are wrong.  Any command corrects the devices file when a
-# disk has a new name, even without its lock; only --test prevents that (device_ids_write in lib/device/device_id.c).
+# Runs the LVM command $1 without locking and without incidental writes: metadata repairs, backups and device caches.
+# All versions of LVM 2 ignore unknown settings; exit status 3 means unsupported options.  Any command updates the
+# devices file when a disk has a new name, even without its lock; only --test prevents that (device_ids_write in
+# lib/device/device_id.c).
 lvm_report() {
     set -- "$1" --config
     for lvm_devices_file in "${LVM_SYSTEM_DIR:-/etc/lvm}"/devices/*; do
@@ -70,7 +69,7 @@ watchdogs() {
     done
 }
 
-# Prints the disks that the files $@ name as SBD_DEVICE, one a line.  The last assignment counts, as for systemd.
+# Prints the disks that the files $@ name as SBD_DEVICE, one per line.  The last assignment counts, as for systemd.
 sbd_devices() {
     copy_all "$@" | {
         while read -r sbd_line; do
@@ -103,15 +102,15 @@ list_files() {
     done
 }
 
-# Ends the item unless root asks, for programs that send others to a service.
+# Skips the item unless run as root; for programs that would contact a service for other users.
 as_root() {
     [ "${own_id:-$(id -u)}" != 0 ] || return 0
     echo 'only root may ask for it' >&2
     exit 127
 }
 
-# Ends the item unless corosync answers this user: root, or who is listed as uidgid { uid: NAME } in its configuration.
-# Others it refuses, and writes an error to the cluster's log each time.
+# Skips the item unless corosync accepts this user: root, or one listed as uidgid { uid: NAME } in its configuration.
+# It refuses other users, and logs an error each time.
 corosync_answers() {
     [ "${own_id-}" != 0 ] || return 0
     corosync_user=$(id)
@@ -121,7 +120,7 @@ corosync_answers() {
     exit 127
 }
 
-# Says whether the configuration of corosync on standard input lists the user whom id describes as $1.
+# Succeeds if the configuration of corosync on standard input lists the user whom id describes as $1.
 uidgid_has() {
     while read -r corosync_key corosync_id; do
         case $corosync_key in uid: | gid:) ;; *) continue ;; esac
@@ -160,7 +159,7 @@ loop_devices() {
     done
 }
 
-# Prints the folders of Pacemaker that belong to others than its packages say (rpm/pacemaker.spec.in).
+# Prints the Pacemaker directories whose owner differs from the packaged one (rpm/pacemaker.spec.in).
 wrong_owners() {
     stat -c '%U:%G %n' /var/lib/pacemaker /var/lib/pacemaker/cib /var/lib/pacemaker/pengine \
         /var/lib/pacemaker/blackbox /var/lib/pacemaker/cores 2>/dev/null | while read -r owner_line; do
@@ -199,8 +198,8 @@ cluster_services() {
     run_installed "$@"
 }
 
-# Prints which units start at boot: those of the cluster and of its resources, and those that get in their way.  For all
-# units, systemd needs a second, and answers nobody else meanwhile.
+# Prints which units start at boot: those of the cluster and its resources, and those that may interfere.  Listing all
+# units would block systemd for a second.
 unit_files() (
     set -f
     # shellcheck disable=SC2046,SC2086  # lists of patterns

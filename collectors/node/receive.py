@@ -34,8 +34,8 @@ _ENTRY_BEGINS = re.compile(rb"(?<=\n)(?=[^ ])")  # journalctl indents the furthe
 class Pieces:
     """The pieces in which a node sends a log, from its end backwards.
 
-    However few come, they are the end of the log without a gap.  They are not masked yet, as a secret may lie across two
-    of them; the store keeps them unreadable.
+    Even if the transfer breaks off, the received pieces form a contiguous tail of the log.  They are not masked yet,
+    since a secret may span two pieces; the store never writes them to disk unencrypted.
     """
 
     def __init__(self, store: BlockStore, kind: str, mtime: float) -> None:
@@ -43,7 +43,7 @@ class Pieces:
         self.is_reversed = kind == stream.REVERSED
         self.mtime = mtime
         self.newest_first: list[HeldFile] = []
-        self.oldest_entry = b""  # of a reversed log; the next piece may have more of it
+        self.oldest_entry = b""  # in a reversed log; it may continue in the next piece
 
     def add(self, read: Callable[[int], bytes]) -> None:
         """Take the next piece; if `read` raises, those before it stay."""
@@ -116,14 +116,14 @@ class NodeReceiver:
             self.hold(name, reader(contents), pieces.mtime)
 
     def end(self) -> None:
-        """Keep the newest lines of the logs whose older lines never came."""
+        """Keep the received part of each incomplete log."""
         for name in list(self.pieces):
             self.join_pieces(name)
 
     def conflicts(self, name: str) -> bool:
-        """Return whether `name` is taken: by a file, or by a folder where a file is to be."""
-        above = name.split("/")[:-1]
-        folders = {"/".join(above[: depth + 1]) for depth in range(len(above))}
+        """Return whether `name` is taken: by a file, or by a directory where a file is to be."""
+        parents = name.split("/")[:-1]
+        folders = {"/".join(parents[: depth + 1]) for depth in range(len(parents))}
         return (
             name in self.files
             or not folders.isdisjoint(self.files)
@@ -133,11 +133,11 @@ class NodeReceiver:
     def read_status(self, line: str) -> None:
         """Read a line of node.sh: NAME STATUS BEGIN END, then the path that a log has there."""
         name, status, begin, end, *path = [*line.split(" ", 4), "", "", ""][:5]
-        if end and not (name in self.status and status == "127"):  # a folder may be at one of several places
+        if end and not (name in self.status and status == "127"):  # a directory may be at one of several places
             self.status[name] = (status, _seconds(begin, end), " ".join(path))
 
     def write_files(self, only: Collection[str] | None) -> None:
-        """Write the files into the folder, now that all secrets are known; `only` names the items that were wanted."""
+        """Write the files into the directory, now that all secrets are known; `only` names the items that were wanted."""
         if only is not None and TELLS_SECRETS not in only:
             self.files.pop(TELLS_SECRETS, None)
             self.status.pop(TELLS_SECRETS, None)
@@ -152,12 +152,12 @@ class NodeReceiver:
         lines = (line.partition("\t") for line in self.errors.get(LEFT_OUT, "").split("\n"))
         return [{"path": harmless(path), "why": harmless(why)} for path, _, why in lines if why]
 
-    def records(self, expected: Mapping[str, str], *, settled: bool) -> list[ItemRecord]:
-        """Return a record for each item, and for those of `expected` that never came; empty files go."""
-        records = [self.item_record(name, settled=settled) for name in self.status]
+    def records(self, expected: Mapping[str, str], *, written: bool) -> list[ItemRecord]:
+        """Return a record for each item, including `expected` ones that never arrived; empty files are removed."""
+        records = [self.item_record(name, written=written) for name in self.status]
         folders = tuple(name for name in self.status if name.endswith("/"))
         records += [
-            self.cut_off_record(name, settled=settled)
+            self.cut_off_record(name, written=written)
             for name in self.files.keys() - self.status.keys()
             if not name.startswith(folders)
         ]
@@ -169,13 +169,13 @@ class NodeReceiver:
         ]
         return sorted(records, key=lambda record: record.name)
 
-    def cut_off_record(self, name: str, *, settled: bool) -> ItemRecord:
+    def cut_off_record(self, name: str, *, written: bool) -> ItemRecord:
         """Return the record of a file whose status was never received."""
         record = ItemRecord(name, bundle_format.FAILED, command=COMMANDS.get(name), problem=bundle_format.CUT_OFF)
-        self.measure(record, [name], settled=settled)
+        self.measure(record, [name], written=written)
         return record
 
-    def item_record(self, name: str, *, settled: bool) -> ItemRecord:
+    def item_record(self, name: str, *, written: bool) -> ItemRecord:
         """Return the record of an item whose status was received."""
         status, seconds, path = self.status[name]
         inside = sorted(
@@ -185,22 +185,22 @@ class NodeReceiver:
         )
         record = ItemRecord(name, "", int(status) if status.isdigit() else None, seconds=seconds)
         record.command = path or COMMANDS.get(name)
-        self.measure(record, inside, settled=settled)
+        self.measure(record, inside, written=written)
         record.status = _status_word(status, record.bytes)
         problems = [self.files[file_name].problem for file_name in inside]
         errors = harmless(self.errors.get(name, "").strip())
         if not record.bytes and _GAVE_UP.search(errors):
             record.status = bundle_format.TIMED_OUT
         record.problem = "; ".join(filter(None, [*problems, errors]))[:ERROR_CHARACTERS] or None
-        if settled and not record.bytes:
+        if written and not record.bytes:
             for file_name in inside:
                 (self.folder / file_name).unlink(missing_ok=True)
         return record
 
-    def measure(self, record: ItemRecord, names: Sequence[str], *, settled: bool) -> None:
+    def measure(self, record: ItemRecord, names: Sequence[str], *, written: bool) -> None:
         """Note the size of the files `names`; once they are written, also their hash and what was masked."""
         paths = [self.folder / name for name in names]
-        if not settled:
+        if not written:
             record.bytes = sum(self.files[name].plain.size for name in names)
             return
         record.bytes = sum(path.stat().st_size for path in paths)

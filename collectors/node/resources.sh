@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints what the resources need on this node: their agents and accounts.  A part of the program that runs on a cluster
-# node; see node.sh, of which it uses work, copy and have; also matching of logs.sh, and rights.sh.
+# Prints what the resources need on this node: their agents and accounts.  Part of the node program; see node.sh, of
+# which it uses work, copy and have; also matching of logs.sh, and rights.sh.
 #
 # Sources: "Resource Agent Actions" of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker, which asks a fence
 # agent on standard input; systemctl(1).
@@ -71,7 +71,7 @@ resource_begins() {
     case $1 in *'/>'*) resource_class= ;; esac
 }
 
-# Reads the CIB that was collected once, for all items.
+# Parses the collected CIB once, for all items.
 note_resources() {
     [ -s "$work/cib.xml" ] || return 0
     noted_resources=$(resources; echo .) && noted_resources=${noted_resources%.}
@@ -111,7 +111,7 @@ unit_properties() {
     systemctl --no-pager "$@" show -- "$property_unit" </dev/null 2>/dev/null
 }
 
-# Prints the properties $2... of the unit $1, of those that agents, accounts and paths need.  systemd is asked once.
+# Prints the properties $2... of the unit $1 from a cached set, so that systemd is queried only once.
 unit_needs() {
     needs_file=$work/unit.${1##*/}
     [ -s "$needs_file" ] ||
@@ -159,7 +159,7 @@ meta_data() (
     rm -f "$work/meta-data"
 )
 
-# Runs an agent as nobody, where root collects: many do more than print when they are asked for their meta-data.
+# Runs an agent, as the user nobody if root collects, since many meta-data actions have side effects.
 ask_agent() (
     account=''
     # shellcheck disable=SC2034  # for as_account

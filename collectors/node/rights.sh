@@ -1,9 +1,9 @@
 #!/bin/sh
-# Reads files so that no account gets into a bundle what it could not read itself.  A part of the program that runs on a
-# cluster node; see node.sh.  Every file of the node is read through `reach` and then `opened` or `as_account`.
+# Reads files safely, so that no account can trick the collector into bundling a file that the account cannot read.
+# Part of the node program; see node.sh.  Every file is resolved with `reach`, then read with `opened` or `as_account`.
 #
-# Whoever can write a folder can put a link there, also between a check and the read.  So `reach` enters one folder
-# after the other and stays in the last, and `opened` checks the file that is open, not its name.
+# Whoever can write a directory can put a link there, also between a check and the read.  So `reach` enters one
+# directory after the other and stays in the last, and `opened` checks the file that is open, not its name.
 #
 # Sources: setpriv(1), chroot(1), /proc/PID/fd of proc(5).
 
@@ -28,7 +28,7 @@ send_left_out() {
     send_from_box err
 }
 
-# Sets switcher: the program by which this user can take the rights of another, or "none".
+# Sets switcher: the program that can run a command as another user, or "none".
 choose_switcher() {
     for switcher in setpriv chroot none; do
         can_switch && return
@@ -53,7 +53,7 @@ as_account() {
     env -i PATH="$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} "$@" 3<&- 9<&-
 }
 
-# Sets account to the user $1, of the name $2, unless that is root or this user.
+# Sets account to the uid $1 (named $2), unless that is root or this user.
 note_account() {
     [ "$1" = 0 ] || [ "$1" = "${own_id:=$(id -u)}" ] || account=$1 account_name=$2
 }
@@ -64,12 +64,12 @@ note_owner() {
     owner=$(stat -c '%u %U' -- "$1") && note_account "${owner%% *}" "${owner#* }"
 }
 
-# Succeeds if the group or everybody may write the folder $1.  An ACL shows in the bits of the group.
+# Succeeds if the group or everybody may write the directory $1.  An ACL shows in the bits of the group.
 shared() {
     case $(stat -c %a -- "$1") in *[0145][0145]) return 1 ;; esac
 }
 
-# Sets closed_folders: those of the usual folders that only root can write or replace.  One stat spares one for each file.
+# Sets closed_folders: the usual directories that only root can write or replace.  This saves a stat per file.
 note_closed_folders() {
     closed_folders=' '
     for closed in $(stat -c '%u:%A:%n' / /etc /etc/corosync /etc/default /etc/sysconfig /etc/pacemaker /etc/logrotate.d \
@@ -86,10 +86,10 @@ is_closed() {
     case ${closed_folders-} in *" $PWD "*) ;; *) return 1 ;; esac
 }
 
-# Changes to the folder of the path $1, or to the last one before a link of another account.  Sets:
+# Resolves the path $1: changes to its directory, or to the last one before another account's link.  Sets:
 #   leaf     the rest of the path
-#   account  whose rights count there; empty for ours
-#   strict   if not empty, no account's rights are a sufficient limit, and the file must be no link of either kind
+#   account  the uid whose permissions apply; empty for our own
+#   strict   non-empty if switching users is not enough, so the file must be neither a symbolic nor a hard link
 reach() {
     case $1 in /*) cd / || return ;; *) return 1 ;; esac
     reached=$1 leaf=${1#/} account='' strict='' link='' link_count=0
@@ -115,13 +115,14 @@ enter_step() {
     [ "$PWD" = "${step_to:-/}" ] || leave_out "$step_to" 'it was replaced while it was read'
 }
 
-# Puts the target of the link $step, which is in a folder of root's or ours, into leaf.
+# Puts the target of the link $step, in a directory owned by root or this user, into leaf.
 resolve_link() {
     [ $((link_count += 1)) -le 40 ] || return
     link_time=$(date +%s)
     leaf=$(readlink "./$step")${leaf#"$step"}
     if shared .; then
-        # Its owner made it.  To rename a link sets the time of its last change, so an old one is the one that was read.
+        # Trust it only as far as its owner.  Renaming a link updates its ctime, so an old ctime proves that it was not
+        # swapped.
         # shellcheck disable=SC2046  # five words
         set -- $(stat -c '%f %h %Z %u %U' "./$step")
         [ "${1-} ${2-}" = 'a1ff 1' ] && [ "$3" -lt $((link_time - 1)) ] ||
@@ -161,7 +162,7 @@ open_and_run='{ command exec <"$1"; } 2>/dev/null && [ -f /proc/self/fd/0 ] || e
 shift 2
 exec "$@"'
 
-# Runs a program with the file that was reached as its standard input.
+# Runs a program with the file that `reach` resolved as its standard input.
 opened() {
     if [ -z "$account$strict" ]; then "$@" <"$leaf"; return; fi
     [ -n "$account" ] || [ -r "$leaf" ] || { echo "Permission denied: $reached" >&2; return 1; }

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Prints the text of the services' configurations.  A part of the program that runs on a cluster node; see node.sh.  It
-# uses service_files.sh, resources.sh, paths.sh, failures.sh and rights.sh.
+# Prints the text of the services' configurations.  Part of the node program; see node.sh.  It uses service_files.sh,
+# resources.sh, paths.sh, failures.sh and rights.sh.
 #
-# Given is service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
+# Input: service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
 # or of all; "all" for the other files, too; or "none".  A file of keys is never printed.
 #
-# A comment becomes an empty line, so that the line N of a file stands N lines below its name.
+# A comment becomes an empty line, so that the line N of a file appears N lines below its name.
 
 : "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${automatic_folders=}"
 
@@ -14,7 +14,7 @@ deepest_include=5
 longest_setting=4096  # characters of a line; a shell takes quadratic time to cut one
 largest_configuration=65536  # bytes, without its comments
 
-# Prints the paths at which the services on standard input may have configuration files, or folders of them.
+# Prints the paths at which the services on standard input may have configuration files, or directories of them.
 configuration_candidates() {
     while read -r candidate_kind candidate_key candidate_value; do
         case $candidate_kind:$candidate_key in
@@ -80,8 +80,8 @@ done
 echo "$owner"
 exec head -c 1048576'
 
-# Prints the account that can change the file $1, "0" for root alone, and then its text; or else why it is not gathered.  $2
-# is the account that named the file, which gets no file into the bundle that it could not read itself.
+# Prints the account that can change the file $1 ("0" if only root), then its text; or else why it is not collected.  $2
+# is the account that named the file, and must not get a file into the bundle that it cannot read itself.
 # shellcheck disable=SC2030  # nothing is noted as left out: the line says it
 read_configuration() (
     work=''
@@ -102,7 +102,8 @@ read_configuration() (
     exit 1
 ) 2>/dev/null
 
-# Prints the file $1 and those that it includes.  $2 is the account that named it, $3 how it did, and $4 the depth.
+# Prints the file $1 and those that it includes.  $2 is the account that named it, $3 the pattern used, and $4 the
+# depth.
 # shellcheck disable=SC2031  # see read_configuration
 configuration_file() {
     case $1 in *[[:cntrl:]]*) return ;; esac
@@ -127,8 +128,8 @@ configuration_file() {
     included_files "$@"
 }
 
-# Prints what the file $1 includes by the patterns $4...; $2 can change that file, and $3 is the depth.  A relative name is
-# looked for next to that file, next to the first one (nginx), and one folder above (httpd's ServerRoot).
+# Prints what the file $1 includes by the patterns $4...; $2 can change that file, and $3 is the depth.  A relative name
+# is looked for next to that file, next to the first one (nginx), and one directory above (httpd's ServerRoot).
 included_files() {
     while [ $# -gt 3 ]; do
         case $4 in
@@ -142,9 +143,10 @@ included_files() {
     done
 }
 
-# Prints the files that fit the pattern $1, and those in folders that do; fails if nothing fits.  $2 and $3 are as above.
+# Prints the files that match the pattern $1, and those in directories that do; fails if nothing fits.  $2 and $3 are as
+# above.
 configurations_at() {
-    # shellcheck disable=SC2086  # a list of folders
+    # shellcheck disable=SC2086  # a list of directories
     ! is_below "$1" $automatic_folders || return 0
     at_separators=$IFS IFS=$newline
     # shellcheck disable=SC2086  # a pattern
@@ -159,8 +161,8 @@ configurations_at() {
     done
 }
 
-# Prints the configuration files of the folder $1; $2... are as for `configuration_file`.  Debian has a folder for each
-# instance of PostgreSQL.
+# Prints the configuration files of the directory $1; $2... are as for `configuration_file`.  Debian has a directory for
+# each instance of PostgreSQL.
 configurations_in() {
     for in_file in "$1"/*.conf "$1"/*.cfg "$1"/*.cnf "$1"/*.cf "$1"/*.ini "$1"/*.y*ml "$1"/*.toml "$1"/server.xml "$1"/conf/*.conf \
         "$1"/*/*/postgresql.conf; do
@@ -185,7 +187,7 @@ without_comments() {
     done
 }
 
-# Removes the comments from text_line; comment_end is what ends a comment that goes on from the line before.
+# Removes the comments from text_line; comment_end is what ends a comment that continues from the line before.
 cut_comments() {
     cut_kept=''
     while :; do
@@ -207,7 +209,7 @@ cut_comments() {
     case $text_line in *[[:blank:]\;]'#'* | *[\;{}]*[[:blank:]]//*) cut_last_comment ;; esac
 }
 
-# Removes the comment at the end of text_line; what stands in quotes is none.
+# Removes a trailing comment from text_line, ignoring quoted text.
 cut_last_comment() {
     last_rest=$text_line text_line=''
     while :; do

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Finds the resources that failed, and the files and folders of their services; prints who owns what in these folders.  A
-# part of the program that runs on a cluster node; see node.sh.  It uses resources.sh, paths.sh, changes.sh and rights.sh.
+# Finds the resources that failed, and the files and directories of their services; prints who owns what in these
+# directories.  Part of the node program; see node.sh.  It uses resources.sh, paths.sh, changes.sh and rights.sh.
 #
 # Sources: "Failure Counts" and "Operation History" of Pacemaker Explained; systemd.exec(5).
 
@@ -38,8 +38,8 @@ note_failed_services() {
     printf %s "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-services"
 }
 
-# Prints "agent CLASS PROVIDER TYPE" and "parameter NAME VALUE" of the resources $1, or of all for "*", and of the templates
-# that they refer to.  Fence devices are no services, and those in containers have their files there.
+# Prints "agent CLASS PROVIDER TYPE" and "parameter NAME VALUE" of the resources $1, or of all for "*", and of the
+# templates that they refer to.  Fence devices are not services, and those in containers have their files there.
 services_named() {
     named_lines=$(the_cib | matching '<primitive \|<template \|<nvpair \|</primitive>\|</template>\|bundle\|<status')
     case $named_lines in *' template="'*) ;; *) printf '%s\n' "$named_lines" | services_among "$1"; return ;; esac
@@ -127,8 +127,9 @@ unit_data_paths() {
     done
 }
 
-# Counts the entries below the current folder by mode, owner and group.  du lists them, as it stays on one file system and
-# follows no link, and is stopped after 5,000; those directly in the folder are added, as du names them last.
+# Counts the entries below the current directory by mode, owner and group.  du lists them, as it stays on one file
+# system and follows no link, and is stopped after 5,000; those directly in the directory are added, as du names them
+# last.
 # shellcheck disable=SC2016  # for another shell
 count_owners='form="%A	uid=%u(%U)	gid=%g(%G)" IFS="
 "
@@ -140,7 +141,7 @@ set -- $({ ls -A | head -n 1000; du -a -x . | head -n 5000 | cut -f 2- | cut -c 
 done
 [ $# -lt 5000 ] || echo "there are more entries than were counted"'
 
-# Prints a summary of each data folder of the resources that failed; it has no names of files.
+# Prints a summary of each data directory of the resources that failed; it has no names of files.
 data_folders() {
     note_failed_services
     [ -n "$services" ] || return 0
@@ -162,11 +163,11 @@ data_folders() {
     }
 }
 
-# Passes on the paths, those on network file systems last, as their server may be down; none that would be mounted for it.
+# Reorders the input paths: network file systems come last, as their server may be down, and autofs paths are dropped.
 local_first() {
     first_later=''
     while IFS= read -r first_path; do
-        # shellcheck disable=SC2086  # a list of folders
+        # shellcheck disable=SC2086  # a list of directories
         if is_below "$first_path" $automatic_folders; then continue
         elif is_remote "$first_path"; then first_later="$first_later$first_path
 "

@@ -1,10 +1,9 @@
 #!/bin/sh
-# Prints what the services that the cluster runs wrote last, and what they say of their configuration.  A part of the
-# program that runs on a cluster node; see node.sh, of which it uses have, run_installed and show_file;
-# also lines_with of logs.sh, and rights.sh.
+# Prints the last log lines of the cluster's services, and the results of their configuration tests.  Part of the node
+# program; see node.sh.  It uses logs.sh and rights.sh.
 #
-# Configurations are only tested by programs that read alone then: haproxy -c, named-checkconf, dhcpd -t, httpd -t.
-# nginx -t creates logs and a PID file, postfix check creates folders, and squid -k parse opens its log.
+# Only read-only configuration tests are run: haproxy -c, named-checkconf, dhcpd -t, httpd -t.  nginx -t creates logs
+# and a PID file, postfix check creates directories, and squid -k parse opens its log.
 #
 # Sources: the parameters of heartbeat/* in resource-agents, and where Debian, Red Hat and SUSE have the logs;
 # management.txt of HAProxy, named-checkconf(8), dhcpd(8), httpd(8); src/core/ngx_cycle.c of nginx.
@@ -12,8 +11,8 @@
 
 : "${work=}" "${value=}" "${account=}" "${account_groups=}" "${strict=}" "${step_name=}"
 
-# Prints the resources of the CIB that was collected, or else of the CIB $@, and those of their parameters that hold
-# a path, one a line.
+# Prints the resources of the CIB that was collected, or else of the CIB $@, and those of their parameters that hold a
+# path, one per line.
 managed_services() {
     [ ! -s "$work/cib.xml" ] || set -- "$work/cib.xml"
     lines_with '<primitive \|<nvpair .*value="/' "$@"
@@ -40,7 +39,7 @@ usual_logs() {
 }
 
 # Tests the configuration of a service of the type $1 without changing anything.  $2 is the file that its resource
-# names, if any, and $3 the folder that named takes for the root.
+# names, if any, and $3 the directory that named takes for the root.
 test_configuration() {
     case $1 in
     haproxy) set -- "${2:-/etc/haproxy/haproxy.cfg}"; test_file "$1" haproxy -c -f "$1" ;;
@@ -55,7 +54,7 @@ test_file() (
     have "$2" || exit 0
     if [ -d "$1" ]; then reach "$1/."; else reach "$1"; fi || exit
     if [ -n "$strict" ] || { [ -z "$account" ] && replaceable "$1"; }; then
-        account=65534 account_groups=65534  # nobody, as it is not one account that can replace the file
+        account=65534 account_groups=65534  # nobody, since several accounts can replace the file
         [ -n "${switcher-}" ] || choose_switcher
     fi
     [ -z "$account" ] || { as_account true && { [ ! -e "$1" ] || as_account test -r "$1"; }; } ||
@@ -64,7 +63,7 @@ test_file() (
     shift
     printf '$ %s\n' "$*"
     test_program=$(command -v "$1")
-    if [ -n "$account" ] && ! as_account test -x "$test_program"; then  # it is in a folder of root's own
+    if [ -n "$account" ] && ! as_account test -x "$test_program"; then  # it is in a directory private to root
         exec 7<"$test_program"
         shift
         set -- /proc/self/fd/7 "$@"
@@ -75,7 +74,7 @@ test_file() (
     echo
 )
 
-# Succeeds if a group or everybody can rename a folder on the way to the path $1, or to the current folder.
+# Succeeds if a group or everybody can rename a directory on the way to the path $1, or to the current directory.
 replaceable() {
     for above in "${1%/*}" "$PWD"; do
         while [ -n "$above" ]; do
@@ -110,7 +109,7 @@ end_of_resource() {
     service_type='' service_file='' service_root=''
 }
 
-# Prints all of it for the services in the CIB $@; exit status 127 means that there is nothing.
+# Prints logs, configuration tests and unit statuses for the services in the CIB $@; exit status 127 means no output.
 service_logs() {
     managed_services "$@" | {
         service_seen=' ' service_units='' service_tested='' service_type='' service_file='' service_root=''

@@ -1,7 +1,7 @@
-"""Finds the paths that some nodes have looked at and others have not.
+"""Finds the paths that some nodes have examined and others have not.
 
-Only the log of the node that failed names the file in question, and only a node that has a file finds it in a folder.
-Either is worth most beside the same path on the other nodes.
+A path may be known to just one node, from its log or a directory listing.  Its status is most useful when compared with
+the other nodes.
 """
 
 import re
@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping
 from ha_report.files.safe_regex import when_used
 
 _LINE = when_used(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
-_MOST_BYTES = 1 << 20  # that are read of one node's list
-_MOST_PATHS = 400  # that a node is asked for
+_MOST_BYTES = 1 << 20  # read from one node's paths.txt
+_MOST_PATHS = 400  # per follow-up request
 
 
 def paths_in(blocks: Iterable[bytes]) -> list[str]:
@@ -26,7 +26,7 @@ def paths_in(blocks: Iterable[bytes]) -> list[str]:
 
 def lacking(known: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return the paths that each node has yet to look at, for the nodes that have any."""
-    every = dict.fromkeys(path for paths in known.values() for path in paths)
-    own = {node: set(paths) for node, paths in known.items()}
-    others = {node: [path for path in every if path not in own[node]][:_MOST_PATHS] for node in known}
+    all_paths = dict.fromkeys(path for paths in known.values() for path in paths)
+    examined = {node: set(paths) for node, paths in known.items()}
+    others = {node: [path for path in all_paths if path not in examined[node]][:_MOST_PATHS] for node in known}
     return {node: paths for node, paths in others.items() if paths}

@@ -1,7 +1,7 @@
-"""Starts the program on a node, over the user's own ssh or on this machine.  The only module with subprocess.
+"""Starts the collector on a node over the user's ssh, or on this machine.
 
-ssh is the user's: its configuration, agent, jump hosts and known hosts count, and no check of
-it is weakened.  Sources: ssh(1), ssh_config(5), sudo(8).
+The user's ssh configuration, agent, jump hosts and known hosts apply, and no security check is weakened.  Sources:
+ssh(1), ssh_config(5), sudo(8).
 """
 
 import contextlib
@@ -19,12 +19,12 @@ from ha_report.errors import UserError
 from ha_report.files.destination import NoScratch
 from ha_report.files.safe_regex import when_used
 
-# What could be an option of ssh, or mean something to a shell on the way, is no node's name.
+# Rejects names that ssh could take for an option, or that a shell could interpret.
 NODE_NAME = when_used(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
-# Prints the password that the user gave, and answers nothing else: a host key is the user's to accept.
+# Answers password prompts only; the user must accept host keys personally.
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
-PATIENCE = 15  # times the timeout to connect, for a node that has accepted the connection
+PATIENCE = 15  # the idle timeout, in multiples of the connect timeout
 WAITS = when_used(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
 
 
@@ -64,14 +64,14 @@ class Session:
 
     def __init__(self, argv: list[str], environment: Mapping[str, str], error_output: IO[bytes]) -> None:
         self.error_output = error_output  # standard error, which is read at the end
-        self.errors_seen = 0  # bytes of it, by `waits_for`
-        self.process = subprocess.Popen(  # noqa: S603 - argv is made below, of names that were looked at
+        self.errors_seen = 0  # bytes of it that `waits_for` has read
+        self.process = subprocess.Popen(  # noqa: S603 - argv is built below from validated names
             argv,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=self.error_output,
             env={**os.environ, **environment},
-            start_new_session=True,  # Ctrl-C is ours to pass on, after what came is safe
+            start_new_session=True,  # we forward Ctrl-C ourselves, after saving the received data
         )
         self._input, self._output = cast("IO[bytes]", self.process.stdin), cast("IO[bytes]", self.process.stdout)
         self.output = self._output.fileno()  # to read from
@@ -79,7 +79,7 @@ class Session:
     def feed(self, program: str) -> None:
         """Send the program.  Standard input stays open: its end tells the node that we are gone.
 
-        A thread writes it, as it is larger than a pipe, and a node may never read.
+        A thread writes it, since it exceeds the pipe buffer and the node may never read it.
         """
         with contextlib.suppress(ValueError):  # it was stopped
             pipe = os.dup(self._input.fileno())
@@ -90,13 +90,13 @@ class Session:
         """Return what the node is working on, if it has said so since the last call."""
         size = os.fstat(self.error_output.fileno()).st_size
         begin, self.errors_seen = max(self.errors_seen, size - 4096), size
-        said: list[str] = WAITS.findall(
+        activities: list[str] = WAITS.findall(
             os.pread(self.error_output.fileno(), size - begin, begin).decode(errors="replace")
         )
-        return said[-1] if said else None
+        return activities[-1] if activities else None
 
     def stop(self) -> None:
-        """Ask the session to end.  That of sudo belongs to root, and ends with its input."""
+        """Terminate the session.  A sudo process cannot be signalled, so its input is closed instead."""
         try:
             self.process.terminate()
         except PermissionError:
@@ -106,7 +106,7 @@ class Session:
     def end(self, grace_s: float = 0.0) -> tuple[int, str]:
         """Return the exit status and the standard error, once the session has ended.
 
-        After `grace_s` it is ended: the program on the node ends itself when its input does.
+        Closing the input ends the program on the node; after `grace_s`, the session is terminated.
         """
         with contextlib.suppress(BrokenPipeError):
             self._input.close()
@@ -141,7 +141,7 @@ def check_name(node: str) -> str:
 
 
 def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session:
-    """Return a session with a node, which may be known to be slow, or on this machine; raises UserError."""
+    """Start a session on `node`, or locally if it is None; `is_slow` extends the connect timeout.  Raises UserError."""
     if node:
         argv, remedy = (
             remote(access, check_name(node), is_slow=is_slow),
@@ -162,7 +162,7 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
 
 
 def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
-    """Return the command line for `node`; the user's options come first, as ssh takes the first of two."""
+    """Return the ssh command line for `node`; the user's options come first, since ssh uses the first value it gets."""
     argv = [*shlex.split(access.command), *access.chosen_options]
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={'no' if access.asks_password else 'yes'}"]
     # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
@@ -174,19 +174,19 @@ def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
 
 
 def with_password(password: str, folder: str) -> dict[str, str]:
-    """Return the environment by which ssh's own askpass gives `password`; the script for it is put into `folder`."""
+    """Write an askpass script to `folder`; return the environment that makes ssh get `password` from it."""
     script = os.path.join(folder, "askpass")  # noqa: PTH118 - a string for the environment
     with os.fdopen(os.open(script, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o700), "w") as file:
         file.write(ASKPASS)
-    # Before OpenSSH 8.4 (SSH_ASKPASS_REQUIRE) ssh asks so only with a DISPLAY and without a terminal.
+    # Before OpenSSH 8.4 (SSH_ASKPASS_REQUIRE), ssh uses askpass only with a DISPLAY and without a terminal.
     return {
         "SSH_ASKPASS": script, "SSH_ASKPASS_REQUIRE": "force", "DISPLAY": os.environ.get("DISPLAY", ":0"),
         "HA_REPORT_PASSWORD": password,
     }  # fmt: skip
 
 
-# What ssh and sudo say, what it means, and what to do; the first that fits counts.  {ssh} and {options} have the options
-# that the user chose.
+# Errors of ssh and sudo, each with its explanation and remedy; the first match wins.  {ssh} and {options} include the
+# user's options.
 MEANINGS = (
     (r"REMOTE HOST IDENTIFICATION HAS CHANGED", "its host key has changed",
      "make sure that it is the same machine, then: {keygen}"),
@@ -212,21 +212,21 @@ def by_hand(access: Access, node: str) -> str:
 
 
 def no_answer(access: Access, node: str | None) -> str:
-    """Return what to say of a node, or of this machine, where the program did not begin in time."""
-    said = f"it did not answer within {access.patience_s} s; if it is only slow, raise --ssh-timeout"
-    return f"{said}; is it up? try: {by_hand(access, node)}" if node else said
+    """Return the message for a node, or this machine, on which the program did not start in time."""
+    message = f"it did not answer within {access.patience_s} s; if it is only slow, raise --ssh-timeout"
+    return f"{message}; is it up? try: {by_hand(access, node)}" if node else message
 
 
 def meaning(errors: str, status: int, node: str, access: Access | None = None) -> str:
-    """Return why a session failed, in words that end with what to do; without `access` it was on this machine."""
+    """Explain why a session failed and what to do; `access` is None for a local session."""
     if access and access.asks_password and "Permission denied" in errors:
         return "the password was refused; try again, or name another user with -u"
-    asked = access or Access()
+    login = access or Access()
     # ssh prints this command with the file that it used.
     keygen = re.search(r"ssh-keygen -f .* -R .*", errors)
     commands = {
-        "ssh": by_hand(asked, node),
-        "options": _copy_options(asked, node),
+        "ssh": by_hand(login, node),
+        "options": _copy_options(login, node),
         "keygen": keygen[0].strip() if keygen else f"ssh-keygen -R {node}",
         "root": "log in as root with -u root" if access else "run ha-report as root",
     }
@@ -238,6 +238,6 @@ def meaning(errors: str, status: int, node: str, access: Access | None = None) -
 
 
 def _copy_options(access: Access, node: str) -> str:
-    """Return the words for ssh-copy-id, which has no -l."""
+    """Return the arguments for ssh-copy-id, which has no -l."""
     options = Access(config=access.config, options=access.options).chosen_options
     return shlex.join([*options, f"{access.user}@{node}" if access.user else node])

@@ -22,9 +22,9 @@ from ha_report.files.zstandard import zstd
 FIRST_LINE = re.compile(
     rb"ha-report-stream 1 (?P<compressor>[a-z]+) (?P<time>\d{1,12})(?P<fraction>\.\d{1,12})?\S* (?P<node>\S+)(?: (?P<user_id>\d{1,10}))?\n"
 )
-GREETING_BYTES = 1 << 20  # that a login may print first
+GREETING_BYTES = 1 << 20  # allowed for a login banner
 CHUNK_BYTES = 1 << 17
-PLAIN_BYTES = 1 << 20  # that one read gives: a small piece of a bomb would be gigabytes
+PLAIN_BYTES = 1 << 20  # output per read; a small piece of a bomb could expand to gigabytes
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 OLDER, REVERSED = "old", "rev"  # pieces of a log; see node.sh
 KINDS = ("out", "err", "status", OLDER, REVERSED)
@@ -63,7 +63,7 @@ class StreamLimits(NamedTuple):
 
     plain_bytes: int = 4 << 30  # after decompression
     members: int = 20_000  # files, their errors and status lists
-    grace_s: float = 1800.0  # after this, a node that sends less than slowest_bytes_s is given up
+    grace_s: float = 1800.0  # after this, a node slower than slowest_bytes_s is abandoned
     slowest_bytes_s: int = 2000
 
 
@@ -97,8 +97,8 @@ class Greeting(NamedTuple):
 
     compressor: str
     node: str  # its uname
-    clock_offset_s: float  # the node's clock less ours; the way here makes it too small by some milliseconds
-    user_id: int | None  # of who reads there; 0 is root
+    clock_offset_s: float  # the node's clock minus ours; latency makes it a few milliseconds too small
+    user_id: int | None  # the uid that collects on the node; 0 is root
 
 
 class Arrival(NamedTuple):
@@ -115,9 +115,10 @@ class Arrival(NamedTuple):
 
 
 class Wire:
-    """Reads from a pipe what has arrived, and counts the bytes.
+    """Reads available data from a pipe, with timeouts, and counts the bytes.
 
-    While nothing arrives, `gets_on` is called once a second with the time of the last data, and may renew the patience.
+    While nothing arrives, `is_progressing` is called once a second with the time of the last data; returning true
+    resets the timeout.
     """
 
     def __init__(
@@ -156,36 +157,36 @@ class Frames:
     def __init__(self, wire: Wire, compressor: str, begun: bytes, patience_s: float) -> None:
         self.wire = wire
         self.patience_s = patience_s
-        self.make = DECODERS.get(compressor)
-        self.decoder = self.make() if self.make else None
-        self.waiting = begun  # received, not yet decompressed
+        self.new_decoder = DECODERS.get(compressor)
+        self.decoder = self.new_decoder() if self.new_decoder else None
+        self.pending = begun  # received, not yet decompressed
         self.plain = io.BytesIO()  # decompressed, not yet read
         self.position = 0  # in the tar
         self.header_limit = HEADER_BYTES  # a header must end before this position
 
     def read(self, size: int = -1) -> bytes:
         """Return up to `size` bytes without waiting for more than the first; b"" at the end."""
-        while not (given := self.plain.read(size)) and size:
-            data, self.waiting = self.waiting, b""
+        while not (chunk := self.plain.read(size)) and size:
+            data, self.pending = self.pending, b""
             if not data and (self.decoder is None or self.decoder.needs_input):
                 data = self.wire.read(self.patience_s)
                 if not data:
                     break
             self.plain = io.BytesIO(self._decompressed(data))
-        self.position += len(given)
+        self.position += len(chunk)
         if self.position > self.wire.limits.plain_bytes:
             raise TooMuch(f"it sent more than {self.wire.limits.plain_bytes >> 20} MB, see --node-limit")
         if self.position > self.header_limit:
             raise Garbled(f"a header is longer than {HEADER_BYTES} bytes")
-        return given
+        return chunk
 
     def _decompressed(self, data: bytes) -> bytes:
-        if self.make is None or self.decoder is None:
+        if self.new_decoder is None or self.decoder is None:
             return data
         plain = self.decoder.decompress(data, PLAIN_BYTES)
         if self.decoder.eof:
-            self.waiting = self.decoder.unused_data
-            self.decoder = self.make()
+            self.pending = self.decoder.unused_data
+            self.decoder = self.new_decoder()
         return plain
 
 
@@ -229,6 +230,6 @@ def _damage_as_garbled() -> Iterator[None]:
 
 
 def is_plain(name: str) -> bool:
-    """Return whether `name` is a path of plain names, which leads nowhere but down."""
+    """Return whether `name` is a safe relative path, without special characters or ".."."""
     parts = name.split("/")
     return len(parts) <= 6 and all(PLAIN_NAME.fullmatch(part) and part not in (".", "..") for part in parts)  # noqa: PLR2004 - as deep as trace_ra goes, and more

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Prints the state and the settings of the units that the cluster uses, and of its own.  A part of the program that runs on
-# a cluster node; see node.sh.  It uses resources.sh and rights.sh.
+# Prints the state and the settings of the units that the cluster uses, and of its own.  Part of the node program; see
+# node.sh.  It uses resources.sh and rights.sh.
 #
-# Given is unit_settings, the properties to ask for, separated by commas.  systemd passes over those that it does not have.
+# Input: unit_settings, the properties to ask for, separated by commas.  systemd ignores those that it does not have.
 #
 # Sources: systemctl(1), systemd.syntax(7), systemd.exec(5), org.freedesktop.systemd1(5).
 

@@ -1,9 +1,9 @@
 #!/bin/sh
-# Finds the part of a log that was written in a window of time, by seeking: a 5 GB log costs a few
-# dozen small reads.  A part of the program that runs on a cluster node; see node.sh.
+# Finds the part of a log that was written in a window of time, by seeking: a 5 GB log costs a few dozen small reads.
+# Part of the node program; see node.sh.
 #
-# Given are from and to (the window, seconds since 1970) and cap (bytes that a log may have); of rights.sh: opened, which
-# reads the log.
+# Inputs: from and to (the window, seconds since 1970) and cap (bytes that a log may have); from rights.sh: opened,
+# which reads the log.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}"
 
@@ -13,8 +13,8 @@ local_zone() {
     zone=$offset
 }
 
-# Sets changed and year: when the log that is looked at was last written to.  The year may be the one that
-# begins within two days, which time_of_syslog mends.
+# Sets changed and year from the log's mtime $1.  In the last two days of a year, year may be one too high;
+# time_of_syslog corrects that.
 last_changed() {
     changed=$1 year=$((1970 + ($1 + 172800) / 31556952))
 }
@@ -74,7 +74,7 @@ clock_of() {
     clock=$((${clock_h#0} * 3600 + ${clock_m#0} * 60 + ${clock_s#0}))
 }
 
-# These have no year: the latest that is not after the file's last change.
+# Syslog times have no year; use the latest that is not after the file's mtime.
 time_of_syslog() {
     time_rest=${1#????}
     time_day=${time_rest%"${time_rest#??}"} time_rest=${time_rest#???}
@@ -100,7 +100,7 @@ block=4096
 time_at() {
     for time_count in 8 256; do
         at=$(opened dd bs=$block skip="$1" count=$time_count 2>/dev/null | {
-            # The line that the block begins in belongs to what is before.
+            # Skip the partial first line.
             [ "$1" = 0 ] || read -r time_line
             first_time
         } 2>/dev/null)
@@ -116,8 +116,8 @@ first_time() {
     done
 }
 
-# Sets found: the byte of the log (of $1 bytes) at which its first line begins that was written at $2 or later.
-# Lines without a time are kept: $3 is the end of the window that is searched for, "from" or "to".
+# Sets found: the offset of the first line written at or after $2, in a log of $1 bytes.  $3 is the window boundary
+# being sought, "from" or "to", so that lines without a time are kept.
 seek() {
     seek_low=0 seek_high=$((($1 + block - 1) / block))
     # Most windows end now, so their end is in the last blocks.

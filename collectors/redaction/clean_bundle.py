@@ -1,4 +1,4 @@
-"""Cleans an existing bundle, also of another tool: reads all files for secrets, then writes them again without."""
+"""Redacts an existing bundle from any collector: scans all files for secrets, then writes masked copies."""
 
 import json
 import os
@@ -28,15 +28,15 @@ from ha_report.files.destination import write_private
 
 RECORD = "redaction.json"
 SCHEMA = "ha-report-redaction/1"
-HEAD = 16  # bytes that tell what a file is packed by
+HEAD = 16  # bytes needed to detect compression and archives
 UNREADABLE = "it could not be read"
 DEEPEST = 2  # archives inside one another
-CLOSED = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm: nothing here looks into them
+CLOSED = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm
 
 
 @dataclass
 class Cleaning:
-    """Writes one bundle again without its secrets."""
+    """Writes a redacted copy of one bundle."""
 
     redactor: Redactor
     pseudonyms: Pseudonyms | None
@@ -46,13 +46,13 @@ class Cleaning:
     left_out: dict[str, str] = field(default_factory=dict)  # file -> why
     ours: bool = False  # whether ha-report made it: then its manifest is updated
     _nested: dict[Path, Path] = field(default_factory=dict)  # archive -> where it is unpacked
-    _lost: set[Path] = field(default_factory=set)  # files that could not be read, and are left out
-    _quiet: set[Path] = field(default_factory=set)  # files without secrets by name or pattern
+    _unreadable: set[Path] = field(default_factory=set)  # files that could not be read, and are left out
+    _without_secrets: set[Path] = field(default_factory=set)  # files without secrets by name or pattern
 
     def clean(self, source: Path, into: Path) -> None:
-        """Write the files of `source`, which may be one itself, into the folder `into` without their secrets.
+        """Copy `source`, a directory or a single file, into the directory `into` with secrets masked.
 
-        A record of what was masked comes with them.
+        redaction.json records what was masked.
         """
         self.ours = bundle_format.is_bundle(source)
         if self.ours:
@@ -72,7 +72,7 @@ class Cleaning:
 
     @property
     def not_copied(self) -> tuple[str, ...]:
-        """Files at the top that are made again instead of copied."""
+        """The top-level files that are not copied: reports and generated records."""
         return (*destination.REPORT, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
 
     def write_manifest(self, source: Path, into: Path) -> None:
@@ -89,28 +89,28 @@ class Cleaning:
                 path = into / self.renamed(name)
                 if path.is_file():
                     item["bytes"], item["sha256"] = path.stat().st_size, bundle_format.sha256_of([path])
-        write_private(into / bundle_format.MANIFEST, json.dumps(self.strings(manifest), indent=1) + "\n")
+        write_private(into / bundle_format.MANIFEST, json.dumps(self.masked_json(manifest), indent=1) + "\n")
 
-    def strings(self, value: Any) -> Any:
+    def masked_json(self, value: Any) -> Any:
         """Return JSON data with its texts masked and pseudonyms put in."""
         if isinstance(value, str):
             return self.renamed(self.redactor.text(value))
         if isinstance(value, list):
-            return [self.strings(member) for member in value]
-        return {key: self.strings(member) for key, member in value.items()} if isinstance(value, dict) else value
+            return [self.masked_json(member) for member in value]
+        return {key: self.masked_json(member) for key, member in value.items()} if isinstance(value, dict) else value
 
-    def learn(self, source: Path, above: str, depth: int) -> None:
+    def learn(self, source: Path, prefix: str, depth: int) -> None:
         """Search all files below `source` for secrets and names."""
-        for path, name in files_of(source, lambda folder, why: self.left_out.update({f"{above}{folder}/": why})):
-            file = above + name
-            if path.is_symlink() or (not above and name in self.not_copied):
+        for path, name in files_of(source, lambda folder, why: self.left_out.update({f"{prefix}{folder}/": why})):
+            file = prefix + name
+            if path.is_symlink() or (not prefix and name in self.not_copied):
                 continue
             archive = False
             with self.reading(path, file):
                 archive = not _head(path).startswith(CLOSED) and is_archive_file(path)
             if archive:
                 self.learn_archive(path, file, depth)
-            elif path not in self._lost:
+            elif path not in self._unreadable:
                 self.learn_names(path, file)
                 self.learn_secrets(path, file)
 
@@ -122,7 +122,7 @@ class Cleaning:
         except DAMAGE as error:
             if isinstance(error, OSError) and error.errno:
                 self.left_out[file] = unreadable(error)
-                self._lost.add(path)
+                self._unreadable.add(path)
 
     @property
     def unread(self) -> bool:
@@ -130,12 +130,12 @@ class Cleaning:
         return any(why.startswith(UNREADABLE) for why in self.left_out.values())
 
     def learn_secrets(self, path: Path, file: str) -> None:
-        """Read a file that is no archive for secrets."""
+        """Read a file that is not an archive for secrets."""
         counts: Counter[str] = Counter()
         with self.reading(path, file), opened(path) as plain:
             deque(self.redactor.mask_found(file, plain.read, counts), maxlen=0)
             if not counts:
-                self._quiet.add(path)
+                self._without_secrets.add(path)
 
     def learn_names(self, path: Path, file: str) -> None:
         """Read a file for hosts, users and networks, if they get pseudonyms."""
@@ -155,7 +155,7 @@ class Cleaning:
         """Unpack an archive that is in the bundle, and search its files."""
         if depth >= DEEPEST:
             self.left_out[file] = f"an archive inside {DEEPEST} others"
-            self._lost.add(path)
+            self._unreadable.add(path)
             return
         into = Path(tempfile.mkdtemp(dir=self.scratch))
         with self.reading(path, file):
@@ -165,25 +165,25 @@ class Cleaning:
             self.note_losses(done, file, f"{file}/")
             self.learn(into, f"{file}/", depth + 1)
 
-    def note_losses(self, done: Unpacked, archive: str, above: str) -> None:
-        """Note what could not be taken of an archive; `above` stands before the names of its members."""
-        self.left_out |= {above + refusal.name: refusal.why for refusal in done.refused}
+    def note_losses(self, done: Unpacked, archive: str, prefix: str) -> None:
+        """Record the members of an archive that could not be unpacked, named with `prefix`."""
+        self.left_out |= {prefix + refusal.name: refusal.why for refusal in done.refused}
         if done.damage:
             self.left_out[archive] = f"a part: {done.damage}"
 
-    def write(self, source: Path, into: Path, above: str) -> None:
-        """Write all files below `source` again."""
+    def write(self, source: Path, into: Path, prefix: str) -> None:
+        """Write redacted copies of all files under `source`."""
         into.mkdir(mode=0o700, parents=True, exist_ok=True)
         for path, name in files_of(source):
-            file, target = above + name, into / self.renamed(name)
-            if not above and name in self.not_copied:
+            file, target = prefix + name, into / self.renamed(name)
+            if not prefix and name in self.not_copied:
                 if name in destination.REPORT:
                     self.left_out[file] = "an earlier report: generate it again"
             elif path.is_symlink():
                 self.link(path, source, target, file)
             elif path in self._nested:
                 self.pack(path, target, file)
-            elif path not in self._lost:
+            elif path not in self._unreadable:
                 try:
                     self.copy(path, target, file)
                 except Unreadable as problem:
@@ -191,13 +191,13 @@ class Cleaning:
                     self.left_out[file] = str(problem)
 
     def renamed(self, name: str) -> str:
-        """Return the name for a file or a folder, with pseudonyms for the hosts in it."""
+        """Return the name for a file or a directory, with pseudonyms for the hosts in it."""
         if self.pseudonyms is None:
             return name
         return self.pseudonyms.replaced(name.encode("utf-8", "surrogateescape")).decode("utf-8", "replace")
 
     def link(self, path: Path, source: Path, target: Path, file: str) -> None:
-        """Make a link again, if it stays inside the bundle."""
+        """Recreate a symbolic link, if it stays inside the bundle."""
         link_target = str(path.readlink())
         end = Path(os.path.realpath(path))
         if not end.is_relative_to(source.resolve()) or not end.exists() or Path(link_target).is_absolute():
@@ -207,7 +207,7 @@ class Cleaning:
         target.symlink_to(self.renamed(link_target))
 
     def pack(self, path: Path, target: Path, file: str) -> None:
-        """Write an archive that is in the bundle again."""
+        """Repack a nested archive with redacted contents."""
         with tempfile.TemporaryDirectory(dir=self.scratch) as scratch:
             clean = Path(scratch, "clean")
             self.write(self._nested[path], clean, f"{file}/")
@@ -231,7 +231,7 @@ class Cleaning:
             if received.problem:
                 self.left_out[file] = f"a part: {received.problem}"
         else:
-            if path not in self._quiet:
+            if path not in self._without_secrets:
                 read = reader(self.redactor.mask_found(file, read, counts))
             masked = self.redactor.mask_known(file, read, counts, by_line=renamed is not None)
             compressed_files.write(target, map(renamed, masked) if renamed else masked, mtime)
@@ -239,12 +239,12 @@ class Cleaning:
             self.redacted[file] = counts
 
 
-class Unreadable(Exception):  # no error: the file is left out, and named
-    """Says why a file could not be read to its end."""
+class Unreadable(Exception):  # the file is skipped and reported
+    """A file could not be read completely; the message gives the reason."""
 
 
 def unreadable(error: OSError) -> str:
-    """Return why a file or a folder is left out."""
+    """Return why a file or a directory is left out."""
     return f"{UNREADABLE}: {error.strerror or error}"
 
 
@@ -258,18 +258,19 @@ def _blocks(path: Path) -> Iterator[bytes]:
 
 
 def files_of(
-    source: Path, tell: Callable[[str, str], object] = lambda _folder, _why: None
+    source: Path, on_error: Callable[[str, str], object] = lambda _folder, _why: None
 ) -> Iterator[tuple[Path, str]]:
-    """Yield the files and links below `source` in order, with their names in it; pipes and devices are passed over.
+    """Yield the files and links under `source` with their relative names, in order; pipes and devices are skipped.
 
-    If `source` is a file, it is the only one.  `tell` is called with each folder that cannot be listed, and the reason.
+    If `source` is a file, it is the only one.  `on_error` is called with each directory that cannot be listed, and the
+    reason.
     """
     if source.is_file():
         yield source, source.name
         return
 
     def lost(error: OSError) -> None:
-        tell(os.path.relpath(error.filename, source), unreadable(error))
+        on_error(os.path.relpath(error.filename, source), unreadable(error))
 
     for here, folders, names in os.walk(source, onerror=lost):
         folders.sort()

@@ -1,7 +1,7 @@
-"""Words that are no secrets: those of every bundle, of error messages, and of package lists.
+"""Common words that are not treated as secrets: cluster terms, words of error messages, and architectures.
 
-A password that is one of them is masked only next to its name.  Masked everywhere, it would take the evidence with it,
-and the gaps would tell what it is.
+A password that equals one of them is masked only where it is labelled.  Masking it everywhere would destroy evidence,
+and the gaps would reveal it.
 """
 
 from ha_report.files.safe_regex import when_used
@@ -70,7 +70,7 @@ TWO_WORDS = when_used(rb"([A-Za-z][A-Za-z'/-]{0,20})[:,]? ([A-Za-z'/-]{1,20})(?!
 
 
 def is_common(word: bytes) -> bool:
-    """Return whether a word is in many bundles, also at the end of a clause."""
+    """Return whether a word is common, ignoring case and trailing punctuation."""
     return word.lower().rstrip(PUNCTUATION) in ALL_WORDS
 
 

@@ -49,7 +49,7 @@ def receive(
 
 def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Iterator[bytes]:
     """Yield the decompressed contents up to damage, and no more than the limits allow."""
-    file = cast("BinaryIO", SimpleNamespace(read=reader(packed.look())))  # the standard decoders need no more
+    file = cast("BinaryIO", SimpleNamespace(read=reader(packed.peek())))  # the standard decoders need no more
     stream = DecompressedStream(file, compression, fast=False)
     left = max(LIMITS.ratio_from_bytes, packed.size * LIMITS.ratio)
     try:
@@ -65,9 +65,9 @@ def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Ite
 def write_masked(
     redactor: Redactor | None, received: ReceivedFile, path: Path, renamed: Callable[[bytes], bytes] | None = None
 ) -> None:
-    """Write the file to `path`, which is new, with all that is known now masked; it is dated as it was on the node.
+    """Write the file to the new `path` with all known secrets masked, keeping its modification time.
 
-    `renamed` gives what is inside pseudonyms.
+    `renamed` replaces the names in the content with pseudonyms.
     """
     contents, mtime = received.plain.take(), received.plain.mtime
     if redactor:

@@ -21,8 +21,8 @@ from ha_report.literal_search import Match, literal_finder
 
 MASK = b"******"
 KEY = "private key"
-AT_ONCE = 48  # literals that are searched together: so many are fastest
-FINGERPRINT = 4  # bytes: a search compares so many of each literal at once, or as many as its shortest one has
+AT_ONCE = 48  # literals per search; this size is fastest
+FINGERPRINT = 4  # leading bytes of each literal that a search compares at once, or fewer if a literal is shorter
 OF_OPERATIONS = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
 NAME_BYTES = bytes(range(0x30, 0x3A)) + bytes(range(0x41, 0x5B)) + bytes(range(0x61, 0x7B)) + b"_.-"
 LONGEST_NAME = 64
@@ -34,7 +34,7 @@ PARTS = (
     " requirepass storepass keypass masterauth sst_auth cli_auth regcode _cookie key-data"
     " hexadecimal_kg hexadecimal-kg"
 ).split()
-# Words that are in every log count only with a sign after them.
+# Common words, which count only if one of these separators follows.
 BEFORE_VALUES = {
     "pass": ("=", ":", '"', "'", "<", " =", "]"),
     "pw": ("=", ":", '"'),
@@ -50,12 +50,12 @@ LONGEST_CODED = 8192
 BESIDE_USER = when_used(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
 PLAIN_WORD = when_used(
     rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
-)  # in a sentence, it may be no value at all
+)  # may be part of a sentence rather than a value
 NEXT_OPTION = when_used(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 NO_WORD = 8  # bytes; a shorter field is probably a word
 PHRASE = when_used(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
-# A literal to search for, the patterns that it begins, and whether it is part of a name.
+# A literal to search for, the patterns that it triggers, and whether it is part of a secret's name.
 _Row = tuple[bytes, tuple[SecretPattern, ...], bool]
 
 
@@ -65,58 +65,58 @@ class Secret(NamedTuple):
     begin: int
     end: int
     name: str
-    elsewhere: bool  # whether the same text is masked in all places
+    elsewhere: bool  # whether to mask the same value wherever it occurs
     starts: int  # where its name or its command begins
     mask: bytes = b""  # what replaces it, if not the usual mask
 
     def moved(self, offset: int) -> "Secret":
-        """Return the secret in a text that has `offset` more bytes before it."""
+        """Return the secret with its positions shifted by `offset`."""
         return self._replace(begin=self.begin + offset, end=self.end + offset, starts=self.starts + offset)
 
 
 class Finder:
-    """Finds the secrets of a text; `patterns` are more names of secrets, regular expressions as hb_report takes them."""
+    """Finds the secrets in a text; `patterns` are regexes for additional secret names, as in hb_report."""
 
     def __init__(self, patterns: Sequence[str] = ()) -> None:
         # Here .* matches only characters of names; else it would match the value, too.
-        user_names = "|".join(f"(?:{entry})".replace(".*", r"[\w.-]*") for entry in patterns)
-        self._user_names = re.compile(user_names.encode()) if user_names else None
+        custom_names = "|".join(f"(?:{entry})".replace(".*", r"[\w.-]*") for entry in patterns)
+        self._custom_names = re.compile(custom_names.encode()) if custom_names else None
 
     def find(self, text: bytes) -> list[Secret]:
-        """Return the secrets of `text` in their order."""
+        """Return the secrets of `text` in order."""
         found: list[Secret] = []
         for rows, find in _searches():
-            passed: dict[SecretPattern, int] = {}
-            looked = 0  # a name may hold several of its parts
+            tried_until: dict[SecretPattern, int] = {}
+            examined_until = 0  # end of the last examined name, which may contain several literals
             for number, begin, end in find(text):
                 _, shapes, named = rows[number]
                 if shapes:
-                    found += _by_shape(text, begin, shapes, passed)
-                if named and begin >= looked and not _is_bare(text, begin):
-                    first, looked = name_at(text, begin, end)
-                    if is_secret_name(text[first:looked]):
-                        secrets, looked = _named(text, first, looked)
+                    found += _by_shape(text, begin, shapes, tried_until)
+                if named and begin >= examined_until and not _is_bare(text, begin):
+                    first, examined_until = name_at(text, begin, end)
+                    if is_secret_name(text[first:examined_until]):
+                        secrets, examined_until = _named(text, first, examined_until)
                         found += secrets
-        if self._user_names:
-            found += self._by_user_names(text, self._user_names)
+        if self._custom_names:
+            found += self._by_custom_names(text, self._custom_names)
         # A name may have parts in two of the searches.
         return sorted({secret for secret in found if not _is_masked(text[secret.begin : secret.end])})
 
     def places(self, text: bytes) -> Iterator[int]:
-        """Yield the places at which `find` looks, in any order: a text without one has no secret."""
+        """Yield the offsets that `find` would examine, in any order; a text without any has no secret."""
         for _, find in _searches():
             yield from (begin for _, begin, _ in find(text) if not _is_bare(text, begin))
-        yield from (match.start() for match in self._user_names.finditer(text)) if self._user_names else ()
+        yield from (match.start() for match in self._custom_names.finditer(text)) if self._custom_names else ()
 
-    def _by_user_names(self, text: bytes, user_names: re.Pattern[bytes]) -> Iterator[Secret]:
-        for match in user_names.finditer(text):
+    def _by_custom_names(self, text: bytes, custom_names: re.Pattern[bytes]) -> Iterator[Secret]:
+        for match in custom_names.finditer(text):
             first, last = name_at(text, match.start(), match.end())
             if match.end() > match.start() and last == match.end():
                 yield from _named(text, first, last, by_user=True)[0]
 
 
 def _is_masked(value: bytes) -> bool:
-    """Return whether a value has nothing but numbered masks, which would lose their numbers."""
+    """Return whether a value consists only of numbered masks; masking it again would lose the numbers."""
     return b"*~" in value and not any(map(str.isalnum, MASKED.sub("", value.decode("latin-1"))))
 
 
@@ -132,7 +132,7 @@ def _is_bare(text: bytes, begin: int) -> bool:
 def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]]]:
     """Return the rows in groups, each with the search for its literals.
 
-    The scan is fast with those that begin alike in one search, and up to ten times slower with a short one among them.
+    Searches are fastest with similar prefixes; one short literal can make a search ten times slower.
     """
     searches = []
     for _, alike in groupby(_rows(), lambda row: _fingerprint(row[0])):
@@ -144,7 +144,7 @@ def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]
 def _rows() -> list[_Row]:
     names = set(ARGUMENTS)
     for part in (*PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
-        first = next(place for place, letter in enumerate(part) if letter.isalpha())
+        first = next(index for index, letter in enumerate(part) if letter.isalpha())
         for spelled in (part, part.upper(), part[:first] + part[first:].capitalize()):
             names.add(spelled.encode())
     shapes: dict[bytes, tuple[SecretPattern, ...]] = {}
@@ -163,7 +163,7 @@ def _fingerprint(literal: bytes) -> int:
 
 
 def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
-    """Return begin and end of the whole name around the part from `begin` to `end`."""
+    """Extend a matched part to the whole name around it; return that name's start and end."""
     before = text[max(0, begin - LONGEST_NAME) : begin]
     first = begin - (len(before) - len(before.rstrip(NAME_BYTES)))
     while text[end - 1] not in NAME_BYTES:
@@ -175,7 +175,7 @@ def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
 
 
 def _named(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple[list[Secret], int]:
-    """Return the secrets with the name from `begin` to `end`, and the end of the text that was examined."""
+    """Return the secret values of the name at `begin`:`end`, and the end of the examined text."""
     name = text[begin:end].strip(b".-")
     found = []
     for value in value_syntax.of_name(text, begin, end):
@@ -188,21 +188,21 @@ def _named(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple
 
 
 def _by_shape(
-    text: bytes, begin: int, shapes: tuple[SecretPattern, ...], passed: dict[SecretPattern, int]
+    text: bytes, begin: int, shapes: tuple[SecretPattern, ...], tried_until: dict[SecretPattern, int]
 ) -> Iterator[Secret]:
-    """Yield the secrets of the patterns that may begin at `begin`; `passed` holds up to where each was already tried."""
+    """Yield the secrets of the patterns triggered at `begin`; `tried_until` records how far each was already tried."""
     for row in shapes:
-        if begin < passed.get(row, 0):
+        if begin < tried_until.get(row, 0):
             continue
         if row.needs and not row.needed.search(text, begin, begin + NEAR):
             continue
         match = row.pattern.match(text, begin)
         if match is None:
-            # What a command's arguments do not hold, those behind the same word a little further do not either.
+            # If the pattern failed here, it also fails at later triggers in the same command.
             stop = LINE_END.search(text, begin, begin + NEAR // 2)
-            passed[row] = stop.start() if stop else begin + (NEAR // 2 if row.needs else 1)
+            tried_until[row] = stop.start() if stop else begin + (NEAR // 2 if row.needs else 1)
             continue
-        passed[row] = match.end()
+        tried_until[row] = match.end()
         for group in row.pattern.groupindex:
             span = match.span(group)
             for first, last in row.narrow(text, *span) if row.narrow else (span,):
@@ -211,7 +211,7 @@ def _by_shape(
 
 
 def inside(name: str, value: bytes) -> Iterator[bytes]:
-    """Yield the secrets in a secret: the password in what `Basic` encodes, the key without its line ends."""
+    """Yield the secrets embedded in a secret, such as the password in `Basic` credentials or the lines of a key."""
     if name == KEY:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
         yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
@@ -239,7 +239,7 @@ def inside(name: str, value: bytes) -> Iterator[bytes]:
 def masked(
     text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
 ) -> bytes:
-    """Return `text` with the secrets masked, and count them; those that overlap are one.
+    """Mask and count the secrets in `text`; overlapping ones count once.
 
     A binary file keeps its length.  A text keeps the numbers of its lines, by which messages refer to a configuration;
     only a private key becomes one line.

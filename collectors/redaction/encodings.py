@@ -1,4 +1,4 @@
-"""Lists the spellings of a secret: what an escaped value means, and how other files may write it.
+"""Decodes an escaped secret, and lists the encodings in which other files may contain it.
 
 Formats: RFC 3986 percent-encoding, RFC 4648 base64, XML 1.0 references, RFC 8259 JSON, POSIX XCU 2.2 quoting.
 """
@@ -15,19 +15,17 @@ ESCAPED = when_used(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
 CONTROL = {b"n": b"\n", b"t": b"\t", b"r": b"\r", b"b": b"\b", b"f": b"\f"}
 BASE64_AT_LEAST = 7  # characters; fewer appear in other text by chance
 HEX_AT_LEAST = 10
-URL_SAFE = ("", "/", "!*'()~", "/:@!$&'()*+,;=~")  # what this and that library leaves as it is
+URL_SAFE = ("", "/", "!*'()~", "/:@!$&'()*+,;=~")  # characters that various libraries leave unescaped
 SHELL_SPECIAL = when_used(rb"([^\w@%+=:,./-])")
 
 
 def meanings(value: bytes) -> set[bytes]:
-    """Return what `value` may mean, as it was read from a file of any kind; itself is one of them."""
+    """Return `value` and its possible decodings from XML, backslash escapes, shell quotes and URLs."""
     found = {value}
     for undo in (_from_xml, _without_backslashes, _without_quotes, unquote_to_bytes):
-        found |= {undo(meaning) for meaning in tuple(found)}
-    found |= {
-        meaning.rstrip(b"=") for meaning in found if meaning.endswith(b"=")
-    }  # what fills up base64 may be left out
-    return {meaning for meaning in found if meaning.strip()}
+        found |= {undo(decoded) for decoded in tuple(found)}
+    found |= {decoded.rstrip(b"=") for decoded in found if decoded.endswith(b"=")}  # base64 padding is optional
+    return {decoded for decoded in found if decoded.strip()}
 
 
 def _from_xml(value: bytes) -> bytes:
@@ -60,7 +58,7 @@ def _without_quotes(value: bytes) -> bytes:
 
 
 def spellings(secret: bytes) -> set[bytes]:
-    """Return the forms in which a file may contain `secret`, also unchanged; `base64_of` has more."""
+    """Return `secret` and its escaped and encoded forms; see also `base64_of`."""
     found = {secret}
     for spell in _ESCAPES:
         found |= set(spell(secret))
@@ -126,7 +124,7 @@ def _hex(secret: bytes) -> Iterator[bytes]:
 
 
 def _other(secret: bytes) -> Iterator[bytes]:
-    """Yield it in the two bytes a character that Windows writes, and in the one byte of old logs."""
+    """Yield the secret in UTF-16, as Windows writes it, and in Latin-1, as old logs do."""
     yield secret.decode("utf-8", "replace").encode("utf-16-le", "replace")
     if not secret.isascii():
         yield secret.decode("utf-8", "replace").encode("latin-1", "replace")

@@ -1,4 +1,4 @@
-"""Recognises what follows a name like that of a secret, and is not its value: a message, a line number, a version.
+"""Recognises false positives after a secret-like name: an error message, a line number or a version.
 
     cannot open /etc/shop/secret: Read-only file system        upgrade base-passwd:amd64 3.6.1 3.6.3
 
@@ -15,9 +15,9 @@ VERSION = when_used(rb"[ \t]{1,64}\(?(?:\d{1,2}:)?\d{1,8}\.\d{1,8}(?:[.+~-][\w.+
 NO_PACKAGE = when_used(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
 LINE_NUMBER = when_used(rb":\d{1,6}(?![^\s:,)\]])")
 COUNT = when_used(rb'": \d+[,\s}]')
-COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # of a bundle's manifest, and their bytes
+COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # the manifest's redaction counts, and their size limit
 EMPTY = when_used(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
-# Where the name is that of a resource: before an instance or an operation, and in a statement of the crm shell.
+# The name is a resource id if an instance or operation follows it, or if it is in a crm shell statement.
 OF_RESOURCE = when_used(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_]{4,12}:std(?:err|out))")
 STATEMENT = when_used(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
 LONGEST_STATEMENT = 400  # bytes before the name
@@ -25,7 +25,7 @@ CIPHER = when_used(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
 
 
 def is_no_value(text: bytes, begin: int, end: int) -> bool:
-    """Return whether what follows the name from `begin` to `end` is known to be no value of it."""
+    """Return whether the text after the name at `begin`:`end` is known not to be a secret value."""
     is_file = text[max(0, begin - 1) : begin] == b"/"
     if colon := COLON.match(text, end):
         if begins_message(text, colon.end()) or (is_file and SENTENCE.match(text, colon.end())):
@@ -35,7 +35,7 @@ def is_no_value(text: bytes, begin: int, end: int) -> bool:
     if text.endswith(b"PSK", begin, end) and CIPHER.match(text, end):
         return True
     return bool(EMPTY.match(text, end)) or any(
-        is_it(text, begin, end) for is_it in (_is_package, _is_count, _is_resource)
+        test(text, begin, end) for test in (_is_package, _is_count, _is_resource)
     )
 
 

@@ -33,48 +33,48 @@ class BlockStore:
         self.end = 0
 
     def put(self, data: bytes) -> bytes | tuple[int, int]:
-        """Store `data`; return it, or its place and length in the file."""
+        """Store `data`; return a handle: the data itself, or its offset and length in the file."""
         with self.lock:
             if self.left >= len(data):
                 self.left -= len(data)
                 return data
             if self.file is None:
                 self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-                self.file = tempfile.TemporaryFile(dir=self.folder)  # noqa: SIM115 - closed with the room
-            place, self.end = self.end, self.end + len(data)
+                self.file = tempfile.TemporaryFile(dir=self.folder)  # noqa: SIM115 - closed by close()
+            offset, self.end = self.end, self.end + len(data)
             written = 0
-            sealed = self._sealed(data, place)
-            while written < len(sealed):
-                written += os.pwrite(self.file.fileno(), sealed[written:], place + written)
-            return place, len(data)
+            encrypted = self._apply_cipher(data, offset)
+            while written < len(encrypted):
+                written += os.pwrite(self.file.fileno(), encrypted[written:], offset + written)
+            return offset, len(data)
 
-    def get(self, kept: bytes | tuple[int, int]) -> bytes:
+    def get(self, handle: bytes | tuple[int, int]) -> bytes:
         """Return a stored block."""
-        if isinstance(kept, bytes):
-            return kept
+        if isinstance(handle, bytes):
+            return handle
         assert self.file is not None  # noqa: S101 - it holds what was put
-        return self._sealed(os.pread(self.file.fileno(), kept[1], kept[0]), kept[0])
+        return self._apply_cipher(os.pread(self.file.fileno(), handle[1], handle[0]), handle[0])
 
-    def drop(self, kept: bytes | tuple[int, int]) -> None:
+    def drop(self, handle: bytes | tuple[int, int]) -> None:
         """Free the memory of a block."""
-        if isinstance(kept, bytes):
+        if isinstance(handle, bytes):
             with self.lock:
-                self.left += len(kept)
+                self.left += len(handle)
 
     def close(self) -> None:
         """Remove all blocks."""
         if self.file is not None:
             self.file.close()
 
-    def _sealed(self, data: bytes, place: int) -> bytes:
-        """Encrypt or decrypt; no two blocks begin at the same place, so no key stream is used twice."""
-        stream = hashlib.shake_256(self.key + place.to_bytes(16, "big")).digest(len(data))
+    def _apply_cipher(self, data: bytes, offset: int) -> bytes:
+        """Encrypt or decrypt; each block has a unique offset, so no key stream is used twice."""
+        stream = hashlib.shake_256(self.key + offset.to_bytes(16, "big")).digest(len(data))
         return (int.from_bytes(data, "big") ^ int.from_bytes(stream, "big")).to_bytes(len(data), "big")
 
 
 @dataclass
 class HeldFile:
-    """One file that is held."""
+    """A file in a BlockStore, waiting to be masked."""
 
     store: BlockStore
     mtime: float
@@ -88,31 +88,31 @@ class HeldFile:
                 self.blocks.append(self.store.put(zstd.compress(data, level=LEVEL)))
                 self.size += len(data)
 
-    def look(self) -> Iterator[bytes]:
+    def peek(self) -> Iterator[bytes]:
         """Yield the contents, and keep them."""
-        for kept in self.blocks:
-            yield zstd.decompress(self.store.get(kept))
+        for handle in self.blocks:
+            yield zstd.decompress(self.store.get(handle))
 
     def take(self) -> Iterator[bytes]:
         """Yield the contents, and free each block."""
-        for number, kept in enumerate(self.blocks):
-            yield zstd.decompress(self.store.get(kept))
-            self.store.drop(kept)
+        for number, handle in enumerate(self.blocks):
+            yield zstd.decompress(self.store.get(handle))
+            self.store.drop(handle)
             self.blocks[number] = b""
 
 
 def reader(blocks: Iterator[bytes]) -> Callable[[int], bytes]:
     """Return a function that reads from `blocks` as from a file: b"" at the end."""
-    waiting = b""
+    pending = b""
 
     def read(size: int) -> bytes:
-        nonlocal waiting
-        while not waiting:
+        nonlocal pending
+        while not pending:
             more = next(blocks, None)
             if more is None:
                 return b""
-            waiting = more
-        given, waiting = waiting[:size], waiting[size:]
-        return given
+            pending = more
+        chunk, pending = pending[:size], pending[size:]
+        return chunk
 
     return read

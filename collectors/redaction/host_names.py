@@ -1,4 +1,4 @@
-"""Finds the names of hosts that are no nodes: in parameters, commands, settings, URLs, certificates and logs.
+"""Finds the names of hosts that are not nodes: in parameters, commands, settings, URLs, certificates and logs.
 
 Sources: the parameters of resource-agents and fence-agents, RFC 3986 3.2.2, and what openssl-x509(1) prints.
 """
@@ -26,10 +26,10 @@ SETTING = (
     rb"|server(?: [\w.-]{1,80}(?= \S{1,253}:\d))?|pool|peer)[ \t]+)"
 )
 END = rb"(?![\w/-])"
-# Where a name with a digit, a dot or a hyphen is that of a host.  Each begins with a literal, which `re` finds fast.
+# Contexts in which a name with a digit, dot or hyphen is a host.  Each starts with a literal, which `re` finds fast.
 IN_TEXT = tuple(
-    when_used(before + rb"(" + NAME + rb")" + behind)
-    for before, behind in (
+    when_used(before + rb"(" + NAME + rb")" + after)
+    for before, after in (
         (rb"://(?:[^\s/@]{0,200}@)?", rb"(?![\w@-])(?!:[^\s/@]{0,200}@)"),
         (rb"CN ?= ?(?:\*\.)?", rb"(?![\w-])"),
         (rb"DNS:(?:\*\.)?", rb""),
@@ -39,10 +39,10 @@ IN_TEXT = tuple(
         (SETTING, rb"(?=[\s:;,\]\"']|$)"),
     )
 )
-# Where any name is.
+# Contexts in which any name is a host.
 SURELY_IN_TEXT = tuple(
-    when_used(before + rb"(" + NAME + rb")" + behind)
-    for before, behind in (
+    when_used(before + rb"(" + NAME + rb")" + after)
+    for before, after in (
         (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
         (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
         (rb"server(?:(?<=nfs: server) |(?<=ldapserver)=| (?:on|at) [\"'])", END),
@@ -56,20 +56,20 @@ EXPORT = when_used(rb":/(?!/)")  # of NFS, scp and rsync
 BEFORE_EXPORT = when_used(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
 MOUNTS = when_used(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
 NUMBERED = when_used(rb"[^._]*\d[^._]*")
-NEAR = 120  # bytes on each side of an export that tell what it is
+NEAR = 120  # bytes of context examined on each side of an export
 DOMAIN_COMPONENTS = when_used(rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)")  # of LDAP, without com or org
 SHARE = when_used(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
 LISTED = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
 NO_WORD = re.compile(rb"[\d.-]")
 HEXADECIMAL = when_used(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
 
-# Endings that tell a host in any text, and those that files have, too: rc.local, httpd.conf.org.
+# Top-level domains that always indicate a host, and those that also end file names: rc.local, httpd.conf.org.
 SURE_ENDINGS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
 OTHER_ENDINGS = b"org local io test home cloud us in no pl".split()
 ENDING = when_used(rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 LONGEST = 253  # bytes of a name
-# Names that tell nothing of a site: those of projects, vendors and the interfaces of clouds, and keys of corosync and Java.
+# Names that reveal nothing about a site: projects, vendors, cloud endpoints, and keys of corosync and Java.
 PUBLIC = when_used(
     rb"(?i)(?:(?:www|bugs|bugzilla|docs|access|wiki|lists|documentation|support|help|httpd|dev)\.)?(?:(?:clusterlabs|linux-ha|w3|kernel|debian"
     rb"|gnu|gnutls|freedesktop|apache|postgresql|mariadb|nginx|haproxy|libvirt|opensuse|centos|isc|python|samba)\.org"
@@ -80,7 +80,7 @@ PUBLIC = when_used(
 
 
 def hosts_in(text: bytes) -> Iterator[bytes]:
-    """Yield the names of hosts in any text; a single word only where a parameter of a CIB calls it one."""
+    """Yield the host names in a text; a plain word counts only where its context proves it to be a host."""
     for element in NVPAIR.finditer(text):
         pair = {found[1]: found[2] or found[3] or b"" for found in ATTRIBUTE.finditer(element[0])}
         yield from hosts_in_setting(pair.get(b"name", b""), pair.get(b"value", b""))
@@ -106,12 +106,12 @@ def _listed(value: bytes) -> list[bytes]:
 
 
 def _exporting(text: bytes) -> Iterator[bytes]:
-    """Yield the host of each host:/path; a word before a path is one only in a line about mounting or copying."""
+    """Yield the host of each host:/path; a name without digits counts only in a line about mounting or copying."""
     for found in EXPORT.finditer(text):
         before = b" " + text[max(0, found.start() - NEAR) : found.start()].rpartition(b"\n")[2]
-        behind = text[found.end() : found.end() + NEAR].partition(b"\n")[0]
+        after = text[found.end() : found.end() + NEAR].partition(b"\n")[0]
         host = BEFORE_EXPORT.search(before)
-        if host and (NUMBERED.fullmatch(host[1]) or MOUNTS.search(before) or MOUNTS.search(behind)):
+        if host and (NUMBERED.fullmatch(host[1]) or MOUNTS.search(before) or MOUNTS.search(after)):
             yield host[1]
 
 
@@ -125,5 +125,5 @@ def _by_ending(text: bytes) -> Iterator[bytes]:
 
 
 def is_private(name: bytes) -> bool:
-    """Return whether a name may tell something of a site."""
+    """Return whether a name could identify a site."""
     return not (PUBLIC.fullmatch(name) or HEXADECIMAL.fullmatch(name))

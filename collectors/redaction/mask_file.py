@@ -28,14 +28,21 @@ LONGEST = 8 << 20  # bytes of a secret, at most
 HEAD = 4096  # bytes that show whether a file is text
 CIB = when_used(rb"<cib\b")
 WHOLE = "the whole file"
-BY_PLACE = (OF_UNIT, OF_PROCESS, OF_PARAMETER, OF_CALL, OF_LOGIN, OF_REJECTED)  # most of these are ordinary words
+BY_PLACE = (
+    OF_UNIT,
+    OF_PROCESS,
+    OF_PARAMETER,
+    OF_CALL,
+    OF_LOGIN,
+    OF_REJECTED,
+)  # masked by position; mostly ordinary words
 
 Spans = Callable[[bytes], list[Secret]]
 Read = Callable[[int], bytes]
 
 
 class Redactor:
-    """Masks what is secret, in the files of all nodes; `patterns` are more names of secrets, as hb_report takes them."""
+    """Masks secrets in the files of all nodes; `patterns` are regexes for additional secret names, as in hb_report."""
 
     def __init__(self, patterns: Sequence[str] = (), *, is_stored: bool = True) -> None:
         self.known = KnownSecrets()
@@ -45,7 +52,7 @@ class Redactor:
     def mask_found(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield the contents of the file `name` without the secrets found by name or pattern, and remember these."""
         if SECRET_FILES.fullmatch(PurePath(name).name):
-            yield from self._whole(read, counts)
+            yield from self._mask_whole_file(read, counts)
             return
         head, read = _peeked(read)
         self.settings.learn_names(name, head)
@@ -55,7 +62,7 @@ class Redactor:
             yield from _masked(read, self.found, counts)
 
     def _learning(self, head: bytes, read: Read) -> Iterator[bytes]:
-        """Yield a file with configurations as it is, and remember its secrets."""
+        """Pass a configuration file through unchanged, remembering its secrets."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
             masks, found = self.settings.find(sections, block)
@@ -69,7 +76,7 @@ class Redactor:
         deque(self.mask_found(name, reader(iter([text])), Counter()), maxlen=0)
 
     def found(self, text: bytes) -> list[Secret]:
-        """Return the secrets that names, patterns and places show in a text, and remember them."""
+        """Find and remember the secrets in a text, by name, pattern or position."""
         if CIB.search(text, 0, HEAD):
             self.known.learn_common(text)
         found = self.finder.find(text)
@@ -87,7 +94,7 @@ class Redactor:
             for part in passwords_in(value, secret.name) if by_rule else inside(secret.name, value):
                 self.known.learn(part, secret.name)
 
-    def _whole(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
+    def _mask_whole_file(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Mask a file that is a secret as a whole, and remember its contents."""
         data = read(BLOCK)
         self.found(data)
@@ -106,15 +113,15 @@ class Redactor:
         """Yield the output of `mask_found` with all known values masked; `by_line`: in blocks of whole lines."""
         head, read = _peeked(read)
         if has_configuration(name, head[:HEAD]):
-            read = reader(_masked(reader(self._by_rule(head, read, counts)), self.found, counts))
+            read = reader(_masked(reader(self._mask_settings(head, read, counts)), self.found, counts))
         lookup, lines = self.known.lookup(), self.settings.lines
         if not lookup.literals and not lines and not by_line:
             yield from iter(lambda: read(BLOCK), b"")
             return
         yield from _masked(read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
 
-    def _by_rule(self, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
-        """Yield a file with only the harmless values of the configurations in it."""
+    def _mask_settings(self, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
+        """Yield a file with all configuration values masked, except those known to be harmless."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
             yield masked(block, self.settings.find(sections, block)[0], counts)
@@ -128,7 +135,7 @@ class Redactor:
 
 
 def _peeked(read: Read) -> tuple[bytes, Read]:
-    """Return the first bytes of a file, at least HEAD if it has so many, and what reads it from its start."""
+    """Return at least the first HEAD bytes of a file, and a function that reads it again from the start."""
     head = read(BLOCK)
     while 0 < len(head) < HEAD and (more := read(BLOCK)):
         head += more
@@ -137,37 +144,37 @@ def _peeked(read: Read) -> tuple[bytes, Read]:
 
 def _whole_lines(read: Read) -> Iterator[bytes]:
     """Yield the contents in blocks of whole lines; a heading of supportconfig stays with the line below it."""
-    waiting = b""
+    pending = b""
     while more := read(BLOCK):
-        text = waiting + more
+        text = pending + more
         cut = text.rfind(b"\n") + 1 if len(text) >= BLOCK else 0
         if text.startswith(b"#==[ ", last := text.rfind(b"\n", 0, max(cut - 1, 0)) + 1):
             cut = min(cut, last)
         cut = cut or (len(text) if len(text) >= LONGEST else 0)
         if cut:
             yield text[:cut]
-        waiting = text[cut:]
-    if waiting:
-        yield waiting
+        pending = text[cut:]
+    if pending:
+        yield pending
 
 
 def _masked(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
     """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
-    waiting, binary = b"", False
+    pending, binary = b"", False
     while True:
         more = read(BLOCK)
-        text = waiting + more
+        text = pending + more
         binary = binary or b"\0" in text[:HEAD]
         secrets = find(text)
         cut = _cut(text, secrets) if more else len(text)
         yield masked(text[:cut], [secret for secret in secrets if secret.end <= cut], counts, binary=binary)
         if not more:
             return
-        waiting = text[cut:]
+        pending = text[cut:]
 
 
 def _cut(text: bytes, secrets: list[Secret]) -> int:
-    """Return up to where `text` can be passed on: no secret goes over that place, and none can begin before it."""
+    """Return the offset up to which `text` can be emitted without splitting a secret or its name."""
     cut = _line_before(text, len(text) - BEHIND)
     for secret in sorted(secrets, reverse=True):
         if secret.begin < cut < secret.end or secret.starts < cut <= secret.begin:
@@ -177,8 +184,8 @@ def _cut(text: bytes, secrets: list[Secret]) -> int:
     return cut
 
 
-def _line_before(text: bytes, place: int) -> int:
-    """Return where the line at `place` begins, or `place` itself in a line that is too long to wait for."""
-    place = max(0, place)
-    begin = text.rfind(b"\n", max(0, place - BEHIND), place) + 1
-    return begin or (place if place > BEHIND else 0)
+def _line_before(text: bytes, offset: int) -> int:
+    """Return the start of the line that contains `offset`, or `offset` itself if the line is too long."""
+    offset = max(0, offset)
+    begin = text.rfind(b"\n", max(0, offset - BEHIND), offset) + 1
+    return begin or (offset if offset > BEHIND else 0)

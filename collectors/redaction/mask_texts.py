@@ -1,4 +1,4 @@
-"""Masks the secrets in many short texts, such as those of a report: each by itself, and a value of one in all others.
+"""Masks secrets in many short texts, such as those of a report; a secret found in one is masked in all.
 
 The texts are joined for the search for literals, so that only the few with a hit are looked at.
 """
@@ -16,10 +16,10 @@ from collectors.redaction.settings.quoted_lines import QuotedLines
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import literal_finder
 
-BETWEEN = b"\n\xff\n"  # no text in UTF-8 has it
-IN_A_LINE = b"program: "  # before a message: at the beginning of a line, "Invalid password given" would be a setting
+BETWEEN = b"\n\xff\n"  # cannot occur in UTF-8
+IN_A_LINE = b"program: "  # put before messages, or "Invalid password given" would parse as a setting
 COMMAND = b"$ "
-TO_FILL_IN = b"SECRET"  # in a command, where a shell would expand asterisks
+TO_FILL_IN = b"SECRET"  # the mask in commands, where a shell would expand asterisks
 PLACEHOLDER = when_used(rb"[A-Z_]+")  # of a command, which the reader replaces
 SHORTEST_CUT = 100  # bytes of a text that may have been cut off
 CUT_MARK = when_used(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
@@ -56,7 +56,7 @@ def without_found(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bo
 
 
 def without_known(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
-    """Return the texts without the values that are known, also where a text was cut off inside one."""
+    """Mask the known secret values, including one that is cut off at the end of a text."""
     result, lookup = list(texts), known.lookup()
     if not lookup.literals:
         return result
@@ -70,7 +70,7 @@ def without_known(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: b
 
 
 def without_quoted(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]:
-    """Return the texts without what is masked in the lines of configurations that they quote."""
+    """Mask the private parts of any configuration lines that the texts quote."""
     result = list(texts)
     if not lines:
         return result
@@ -82,7 +82,7 @@ def without_quoted(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]:
 
 
 def _cut_off(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int, bytes]]:
-    """Yield the long texts that end with the beginning of a known value, by their numbers and without it."""
+    """Yield the index and masked form of each long text that ends in the middle of a known secret."""
     values: dict[bytes, list[bytes]] = {}
     for value in known.values:
         if known.bounded(value) is not None:
@@ -98,10 +98,10 @@ def _cut_off(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int,
                 break
 
 
-def _numbers(texts: Sequence[bytes], places: Iterable[int]) -> list[int]:
-    """Return the numbers of the texts that hold `places`, which count the bytes of the joined texts."""
+def _numbers(texts: Sequence[bytes], offsets: Iterable[int]) -> list[int]:
+    """Map byte offsets in the joined texts to the indexes of the texts."""
     ends = list(accumulate(len(text) + len(BETWEEN) for text in texts))
-    return sorted({bisect_right(ends, place) for place in places})
+    return sorted({bisect_right(ends, offset) for offset in offsets})
 
 
 def _masked(text: bytes, secrets: Sequence[Secret], *, is_command: bool) -> bytes:

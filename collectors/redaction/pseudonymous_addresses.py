@@ -1,8 +1,8 @@
-"""Gives IP and MAC addresses pseudonyms that keep what a diagnosis reads from them.
+"""Replaces IP and MAC addresses with pseudonyms that preserve what the diagnosis needs.
 
-Addresses of one network stay addresses of one network, of any prefix length that the bundle names; network and
-broadcast addresses stay such; loopback, link-local, multicast and netmasks stay as they are, and private addresses
-private.  After "Prefix-preserving IP address anonymization" (Xu, Fan, Ammar, Moon, 2002), with parts of several bits.
+Addresses in one subnet stay in one subnet, forevery prefix length in the bundle.  Network, broadcast and private
+addresses keep that property.  Loopback, multicast and IPv4 link-local addresses and netmasks are unchanged.  Based on
+"Prefix-preserving IP address anonymization" (Xu, Fan, Ammar, Moon, 2002), with multi-bit segments.
 """
 
 import hashlib
@@ -26,7 +26,8 @@ PREFIX = when_used(
     rb"(?:\d{1,3}\.){3}\d{1,3}/(\d{1,2})\b|\bcidr_netmask=[\"']?(\d{1,2})\b|name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""
 )
 NETMASK = when_used(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
-# What tells a version, "5.5.2.5-2", from an address: deb-version(7), and NAME-VERSION-RELEASE.ARCH of rpm.
+# Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
+# NAME-VERSION-RELEASE.ARCH.
 CALLED_VERSION = when_used(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
 VENDORS_RELEASE = when_used(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
@@ -43,7 +44,7 @@ MULTICAST = (b"3333", b"01005e", b"0180c2")
 
 @dataclass
 class Addresses:
-    """The pseudonyms of one bundle; without `key` nobody can undo them, and it is in no file."""
+    """The address pseudonyms of one bundle; they are derived from `key`, which is never stored."""
 
     key: bytes
     boundaries: set[int] = field(default_factory=lambda: {8, 16, 24})  # where a prefix of IPv4 may end
@@ -84,18 +85,18 @@ class Addresses:
 
     def _ipv4(self, address: ipaddress.IPv4Address) -> bytes:
         kept = 16 if str(address).startswith("192.168.") else 12 if address in PRIVATE_172 else 8
-        places = sorted({place for place in self.boundaries if place > kept} | {kept, 32})
-        bits = self._parts(int(address), 32, places, kept)
+        bounds = sorted({position for position in self.boundaries if position > kept} | {kept, 32})
+        bits = self._permute_segments(int(address), 32, bounds, kept)
         return str(ipaddress.IPv4Address(bits)).encode()
 
     def _ipv6(self, number: int, kept: int) -> bytes:
-        bits = self._parts(number, 128, [*range(kept, 128, 16), 128], kept)
+        bits = self._permute_segments(number, 128, [*range(kept, 128, 16), 128], kept)
         return str(ipaddress.IPv6Address(bits)).encode()
 
-    def _parts(self, number: int, width: int, places: list[int], kept: int) -> int:
-        """Return the number with the part between each two places replaced, by what depends on all before it."""
+    def _permute_segments(self, number: int, width: int, bounds: list[int], kept: int) -> int:
+        """Permute each bit segment between `bounds`, keyed by all the bits before it."""
         result = number >> (width - kept)
-        for begin, end in itertools.pairwise(places):
+        for begin, end in itertools.pairwise(bounds):
             part = (number >> (width - end)) & ((1 << (end - begin)) - 1)
             result = result << (end - begin) | self._permuted(
                 part, end - begin, (width, begin, number >> (width - begin))
@@ -103,15 +104,15 @@ class Addresses:
         return result
 
     def _permuted(self, part: int, width: int, before: tuple[int, int, int]) -> int:
-        """Return another value of `width` bits, one for each; all zeros and all ones stay: networks and broadcasts."""
+        """Map a segment one-to-one to another; all zeros and all ones (network and broadcast) are unchanged."""
         highest = (1 << width) - 1
         if part in (0, highest) or highest < 3:  # noqa: PLR2004 - two values, and both stay
             return part
         shuffled = _shuffled(hmac.new(self.key, repr(before).encode(), hashlib.sha256).digest(), width)
-        return shuffled[part - 1] + 1 if shuffled else self._far(part, width, before)
+        return shuffled[part - 1] + 1 if shuffled else self._feistel(part, width, before)
 
-    def _far(self, part: int, width: int, before: tuple[int, int, int]) -> int:
-        """Return the same for a part that is too wide for a table: a Feistel network, walked until it stays inside."""
+    def _feistel(self, part: int, width: int, before: tuple[int, int, int]) -> int:
+        """Permute a segment that is too wide for a table, using a Feistel network with cycle walking."""
         half, low = width // 2, width - width // 2
         while True:
             left, right = part >> low, part & ((1 << low) - 1)
@@ -127,9 +128,9 @@ class Addresses:
         plain = re.sub(rb"[:-]", b"", found[0]).lower()
         if plain in KEPT_MACS or plain.startswith(MULTICAST):
             return found[0]
-        made = b"02" + hmac.new(self.key, plain, hashlib.sha256).hexdigest()[:10].encode()
-        sign = found[0][2:3]
-        pseudonym = sign.join(made[place : place + 2] for place in range(0, 12, 2))
+        digits = b"02" + hmac.new(self.key, plain, hashlib.sha256).hexdigest()[:10].encode()
+        separator = found[0][2:3]
+        pseudonym = separator.join(digits[position : position + 2] for position in range(0, 12, 2))
         self.known[found[0]] = pseudonym
         return pseudonym
 
@@ -148,7 +149,7 @@ def _is_version(found: re.Match[bytes]) -> bool:
 
 
 def _shuffled(seed: bytes, width: int) -> list[int] | None:
-    """Return all values but the first and the last in an order of their own, None if they are too many."""
+    """Return a seeded permutation of the 2**width - 2 usable values; None if there are too many."""
     if width > 12:  # noqa: PLR2004 - 4096 of them are made in a millisecond
         return None
     order = list(range((1 << width) - 2))

@@ -66,7 +66,7 @@ class Pseudonyms:
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
     _in_domains: dict[bytes, bytes] = field(default_factory=dict)  # other hosts, each with the pseudonym of its domain
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
-    _names: list[bytes] = field(default_factory=list)  # that `_find` finds
+    _names: list[bytes] = field(default_factory=list)  # the literals that `_find` searches for
     _find: Callable[[str], Iterable[Match]] | None = None
 
     def learn(self, file: str, text: bytes) -> None:
@@ -104,11 +104,11 @@ class Pseudonyms:
         self.learn_anywhere(b'%b="%b"' % (name, value))
 
     def learn_account(self, account: bytes) -> None:
-        r"""Note a user or a group, and where it belongs: ann, ann@host, ann@corp.example, CORP\ann."""
+        r"""Note a user or group, and its host or domain: ann, ann@host, ann@corp.example, CORP\ann."""
         realm, _, rest = account.rpartition(b"\\")
-        user, _, place = rest.partition(b"@")
+        user, _, domain = rest.partition(b"@")
         self._learn_user(user)
-        for name in filter(None, (realm.rstrip(b"\\"), place.rstrip(b"."))):
+        for name in filter(None, (realm.rstrip(b"\\"), domain.rstrip(b"."))):
             if b"." not in name:
                 self.learn_host(name)
             elif is_private(name):
@@ -125,7 +125,7 @@ class Pseudonyms:
             self.users.setdefault(name, b"user%d" % (len(self.users) + 1))
 
     def learn_host(self, name: bytes) -> None:
-        """Note a host; of one with a domain, both."""
+        """Note a host, and its domain if it has one."""
         host, _, domain = name.strip(b".").lower().partition(b".")
         if KEPT_HOSTS.fullmatch(name) or not host:
             return
@@ -135,7 +135,7 @@ class Pseudonyms:
             self.hosts[host] = self._new_host()
 
     def _learn_other_host(self, name: bytes) -> None:
-        """Note a host that is no node.  One that is called like a word, such as www, is replaced only before its domain."""
+        """Note a host that is not a node.  A plain word such as www is replaced only in front of its domain."""
         host, _, domain = name.lower().partition(b".")
         if b"." in domain:
             self._learn_domain(domain)
@@ -152,7 +152,7 @@ class Pseudonyms:
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
 
     def replaced(self, text: bytes) -> bytes:
-        """Return `text` with all that is known replaced, and without the bodies of certificates, which name their hosts."""
+        """Replace all known names and addresses, and mask certificate bodies, which contain host names."""
         pieces, done = [], 0
         for begin, end, pseudonym in sorted(self._names_in(text), key=lambda found: (found[0], -found[1])):
             if begin >= done:
@@ -164,18 +164,18 @@ class Pseudonyms:
         return self.addresses.replaced(CERTIFICATE.sub(rb"\1******\2", text))
 
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
-        """Yield place and pseudonym of each name.  A host may be a part of a resource's name; a user is a word of its own."""
+        """Yield the span and pseudonym of each name.  A host may be part of a resource id; a user must be a whole word."""
         if len(self._names) != len(self.users) + len(self.domains) + len(self.hosts):
             self._names = [*self.hosts, *self.domains, *self.users]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         for number, begin, end in self._find(text.lower().decode("latin-1")) if self._find else ():
-            name, before, behind = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
-            if before.isalnum() or behind.isalnum():
+            name, before, after = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
+            if before.isalnum() or after.isalnum():
                 continue
             if pseudonym := self.hosts.get(name) or self.domains.get(name):
                 yield begin, end, pseudonym
             elif text[begin:end] == name:
-                is_word = before not in (b"_", b".", b"-") and behind not in (b"_", b"-")
+                is_word = before not in (b"_", b".", b"-") and after not in (b"_", b"-")
                 if is_word or name in self.resources:  # as in shop_start_0 and fail-count-shop
                     yield begin, end, self.users[name]
 
@@ -190,10 +190,12 @@ class Pseudonyms:
 
     def as_json(self) -> str:
         """Return the map from real names to pseudonyms, which only its owner may read."""
-        real = {made: name for name, made in self.domains.items()}
+        real = {pseudonym: name for name, pseudonym in self.domains.items()}
         others = {
-            QUALIFIED.sub(lambda found: found["host"] + b"." + real.get(found["domain"], found["domain"]), name): made
-            for name, made in self._in_domains.items()
+            QUALIFIED.sub(
+                lambda found: found["host"] + b"." + real.get(found["domain"], found["domain"]), name
+            ): pseudonym
+            for name, pseudonym in self._in_domains.items()
         }
         tables = {
             "hosts": self.hosts | others,
@@ -203,7 +205,9 @@ class Pseudonyms:
         }
         shown = {
             what: {
-                name.decode("utf-8", "replace"): made.decode() for name, made in sorted(table.items()) if name != made
+                name.decode("utf-8", "replace"): pseudonym.decode()
+                for name, pseudonym in sorted(table.items())
+                if name != pseudonym
             }
             for what, table in tables.items()
         }

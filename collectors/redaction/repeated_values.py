@@ -19,10 +19,10 @@ from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import literal_finder
 
 SHORT = 5  # bytes; shorter values appear everywhere by chance
-SURE = 8  # bytes of a value that is no word, from which on it needs no boundary around it
-SURE_NUMBER = 8  # digits: fewer may be a process, a line, a moment
-MOST_VALUES = 3000  # a bundle that has more of them is crafted to eat memory
-AT_ONCE, GROUPS = 64, 10  # literals that are searched together; up to so many groups are faster than one search for all
+SURE = 8  # from this length on, a non-alphabetic value needs no word boundaries
+SURE_NUMBER = 8  # shorter numbers may be PIDs, line numbers or times
+MOST_VALUES = 3000  # protects memory against a crafted bundle
+AT_ONCE, GROUPS = 64, 10  # literals per search; beyond this many groups, a single search is faster
 LONG = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
 
 MEANS = when_used(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
@@ -37,7 +37,7 @@ KEY_LINE = 60  # bytes; the lines of a private key are known one by one
 
 
 class Literal(NamedTuple):
-    """One spelling of a known value."""
+    """One encoded form of a known secret."""
 
     text: bytes
     name: str  # of the secret
@@ -46,7 +46,7 @@ class Literal(NamedTuple):
 
 
 class Literals:
-    """Finds some spellings."""
+    """A search for many literals at once."""
 
     def __init__(self, literals: Iterable[Literal]) -> None:
         every = list(literals)
@@ -58,16 +58,16 @@ class Literals:
         return bool(self._searches)
 
     def hits(self, text: bytes) -> Iterator[tuple[Literal, int, int]]:
-        """Yield each that is in `text`, with its begin and end."""
+        """Yield each literal that occurs in `text`, with its start and end."""
         return ((group[number], begin, end) for group, find in self._searches for number, begin, end in find(text))
 
 
 class Lookup(NamedTuple):
-    """Finds all values that are known at one moment."""
+    """The searches for all secret values known at one time."""
 
     literals: Literals
-    joined: Literals  # without quotes and line ends between their letters
-    short: Literals  # those that would be too short then
+    joined: Literals  # the literals without quotes, backslashes and line ends
+    short: Literals  # the literals that are too short for `joined`
 
 
 class KnownSecrets:
@@ -77,14 +77,16 @@ class KnownSecrets:
         self.values: dict[bytes, str] = {}  # value -> name
         self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
         self.lock = threading.Lock()
-        self._lookups: dict[tuple[int, int], Lookup] = {}  # the latest, by the sizes of both: they only grow
+        self._lookups: dict[
+            tuple[int, int], Lookup
+        ] = {}  # cached by the sizes of `values` and `common`, which only grow
 
     def learn(self, value: bytes, name: str) -> None:
         """Remember a value, also unescaped and unquoted."""
-        for meant in meanings(value.strip()):
-            if len(meant) >= SHORT and len(self.values) < MOST_VALUES and meant not in self.values:
+        for decoded in meanings(value.strip()):
+            if len(decoded) >= SHORT and len(self.values) < MOST_VALUES and decoded not in self.values:
                 with self.lock:
-                    self.values[meant] = name
+                    self.values[decoded] = name
 
     def learn_common(self, text: bytes) -> None:
         """Remember the names of nodes, resources and agents in a CIB: such a word is not masked elsewhere."""
@@ -92,17 +94,17 @@ class KnownSecrets:
             self.common.update(found[1].lower() for found in IDENTIFIER.finditer(text))
 
     def lookup(self) -> Lookup:
-        """Return what finds the values that are known now."""
+        """Return the searches for the currently known values."""
         with self.lock:
             sizes = len(self.values), len(self.common)
             if sizes not in self._lookups:
-                self._lookups = {sizes: self._built()}
+                self._lookups = {sizes: self._build_lookup()}
             return self._lookups[sizes]
 
-    def _built(self) -> Lookup:
+    def _build_lookup(self) -> Lookup:
         literals: dict[bytes, Literal] = {}
         for value, name in self.values.items():
-            for literal in self._spelled(value, name):
+            for literal in self._literals_for(value, name):
                 literals.setdefault(literal.text, literal)
         joined: dict[bytes, Literal] = {}
         short: list[Literal] = []
@@ -114,7 +116,7 @@ class KnownSecrets:
                 joined.setdefault(text, literal._replace(text=text))
         return Lookup(Literals(literals.values()), Literals(joined.values()), Literals(short))
 
-    def _spelled(self, value: bytes, name: str) -> Iterable[Literal]:
+    def _literals_for(self, value: bytes, name: str) -> Iterable[Literal]:
         bounded = self.bounded(value)
         if bounded is None:
             return
@@ -139,9 +141,9 @@ class KnownSecrets:
 
 
 def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
-    """Return the places of known values in `text`, in which named secrets are already masked.
+    """Find the known values in `text`, whose labelled secrets are already masked.
 
-    First it is looked whether there is any at all, as in most texts there is none.
+    A quick search comes first, since most texts contain none.
     """
     hit = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, BETWEEN))}
     if not hit:
@@ -168,8 +170,8 @@ def _secret(text: bytes, literal: Literal, begin: int, end: int) -> Secret | Non
         return None
     if literal.base64:  # the characters next to it contain some of its bits
         begin -= bool(BASE64.match(text[max(0, begin - 1) : begin]))
-        behind = BEHIND.match(text, end)
-        end = behind.end() if behind else end
+        tail = BEHIND.match(text, end)
+        end = tail.end() if tail else end
     return Secret(begin, end, literal.name, elsewhere=False, starts=begin)
 
 

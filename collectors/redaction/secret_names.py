@@ -1,8 +1,8 @@
-"""Decides which names are those of secrets, and which of their values are none.
+"""Decides which setting names denote secrets, and which of their values are harmless nonetheless.
 
-Names: what fence agents, drbd.conf(5), corosync.conf(5), snmpd.conf(5), iscsid.conf(5), cloud command lines and
-Pacemaker's own attributes call them.  Of what only looks like one (`token: 3000` of corosync, `passwd_file`,
-`key=r_ip_start_0`) nothing must be masked: a diagnosis is read from it.
+The names come from fence agents, drbd.conf(5), corosync.conf(5), snmpd.conf(5), iscsid.conf(5), cloud tools and
+Pacemaker's attributes.  Look-alikes (corosync's `token: 3000`, `passwd_file`, `key=r_ip_start_0`) must not be masked,
+since the diagnosis needs them.
 """
 
 from functools import lru_cache
@@ -21,7 +21,7 @@ SECRET = when_used(
 )
 # Directives of nginx and Apache that pass a request on.
 PASSES_ON = when_used(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
-# A name that ends with one of these describes a secret, and is none.
+# A name that ends with one of these describes a secret, but does not hold it.
 HARMLESS_LAST = frozenset(
     b"file files filename path paths dir directory folder script command cmd prompt timeout retransmit retransmits coefficient"
     b" warning hold type length len size count number num expiry expires expire expired expiration age days policy hint mode"
@@ -32,7 +32,7 @@ HARMLESS_LAST = frozenset(
     b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty"
     b" encryption maps query scheme schemes module backend digits program dialog plugin credentialsttl".split()
 )
-# Settings of Apache and systemd that name no secret, and what Pacemaker derives from a resource that is called like one.
+# Harmless settings of Apache and systemd, and names that Pacemaker derives from a secret-like resource id.
 HARMLESS_NAME = when_used(
     rb"(?:use_|try_)?first_pass|"
     rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|.*(?:fail-count|last-failure)-.*|primitive\..*"
@@ -62,7 +62,7 @@ FINGERPRINT = when_used(rb"(?:SHA\d+|MD5):\S+")
 
 @lru_cache(8192)
 def is_secret_name(name: bytes) -> bool:
-    """Return whether what is called `name` is secret, whatever its value."""
+    """Return whether `name` denotes a secret, regardless of its value."""
     words = [word.lower() for word in WORDS.findall(name)]
     if _is_pin(words):
         return True
@@ -85,7 +85,7 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
     lower = name.lower()
     if b"passw" in lower or b"pwd" in lower or b"psk" in lower:
         return not (SYSTEM_PATH.fullmatch(value) and _is_path(value))
-    if lower.endswith((b"pass", b"pw")) and lower != b"pass":  # a number is one, too; the URL of proxy_pass is none
+    if lower.endswith((b"pass", b"pw")) and lower != b"pass":  # numbers count here; the URL of proxy_pass does not
         return not (URL.match(value) or _is_path(value))
     if b"pin" in lower and not SECRET.search(b"".join(WORDS.findall(lower))):
         return bool(PIN.fullmatch(value))
@@ -95,7 +95,7 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
 
 
 def _is_path(value: bytes) -> bool:
-    """Return whether a value is a path; one key of 64 in base64 begins with a slash, too."""
+    """Return whether a value is a path, and not a base64 key that happens to start with a slash."""
     if not PATH.fullmatch(value):
         return False
     return bool(SURE_PATH.search(value)) or not (MIXED.search(value) or looks_generated(value.decode("latin-1")))

@@ -1,7 +1,7 @@
 """Finds the names of users and groups: in the lines of sshd, sudo, PAM, cron and databases, in commands, and in lists.
 
 Sources: sudoers(5), pam_unix(8), chown(1), id(1), ls(1), the logs of apt and libzypp, and the audit system's fields.
-Each expression begins with a literal and looks behind it afterwards, as `re` then skips to the places that have it.
+Each regex starts with a literal and only then uses a look-behind, which lets `re` skip quickly to candidates.
 """
 
 import re

@@ -11,13 +11,13 @@ from typing import NamedTuple
 from collectors.redaction.false_positives import is_no_value
 from ha_report.files.safe_regex import when_used
 
-MOST = 4096  # bytes of a value; behind them it is none
+MOST = 4096  # anything longer is not a value
 NEAR = 400  # bytes before a value, in which a quote may be open
 NEAR_PAIR = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
 
 
 class ValueSpan(NamedTuple):
-    """The place of a value, and whether the syntax proves that it is one."""
+    """The span of a value; `sure` means that the syntax proves it to be a value."""
 
     begin: int
     end: int
@@ -35,7 +35,7 @@ ARGUMENT = when_used(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and 
 ASSIGNED = when_used(
     rb"""["']?[ \t]{1,8}(?:-v|-U|-B|--(?:parameter-value|attr-value|update|update-both))[ \t=]{1,8}(?=[^\s-])"""
 )
-NEXT_LINE = when_used(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break behind a colon
+NEXT_LINE = when_used(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break after a colon
 CALLED = when_used(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
 TUPLE = when_used(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
 LISTED = when_used(
@@ -62,7 +62,7 @@ STATEMENT = when_used(
 DIRECTIVE = when_used(
     rb"""[ \t]{1,64}(?:\d[ \t]|--(?:plaintext|iscrypted)[ \t])?(?:"(?P<dq>[^"\s][^"\n]{0,400})"|'(?P<sq>[^'\s][^'\n]{0,400})'|(?P<bare>[^\s"';=:]{1,400})[ \t]*(?:;|\r?\n|$|[ \t]#))"""
 )
-# Where a line is nothing but a setting, its value may have any sign, or stand in the next line.
+# A setting that is alone on its line may have any characters in its value, or its value on the next line.
 OWN_LINE = when_used(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
 REST_OF_LINE = when_used(
     rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:;?[ \t]*(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
@@ -70,7 +70,7 @@ REST_OF_LINE = when_used(
 )
 MEMBER = when_used(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
-QUOTE = when_used(rb"""(?<!\\)(?:''|""|["'])""")  # two are none: SQL writes one so inside others
+QUOTE = when_used(rb"""(?<!\\)(?:''|""|["'])""")  # doubled quotes are SQL escapes
 RESULT = when_used(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
 ENDS = when_used(rb"[\"']?[ \t]*;")
 ODD_WORD = when_used(rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)")
@@ -117,7 +117,7 @@ VALUE_BEHIND = when_used(
 VALUE_BEFORE = when_used(
     rb"""\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>[^<]{0,400}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')[^<>{}]{0,400}$"""
 )
-# "(owner node ID 1) pass: vote from node01", "registration token: 9f93...": mentioned, not given.
+# Mentions that are not settings: "(owner node ID 1) pass: vote from node01", "registration token: 9f93...".
 NOT_A_SETTING = when_used(rb"\) $|registration $")
 # A quoted value of an attribute or a member: a brace or an angle bracket in it neither begins nor ends a pair.
 MEMBER_VALUE = when_used(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
@@ -131,14 +131,14 @@ IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 
 def of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
-    """Return the values of the name from `begin` to `end`."""
+    """Return the values that belong to the name at `begin`:`end`."""
     if is_no_value(text, begin, end):
         return []
     return [_within_quotes(text, value) for value in _of_name(text, begin, end)]
 
 
 def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
-    """Return the value as far as the quotes go in which it begins: -H 'X-Auth-Token: x' https://y."""
+    """Trim a value to the quoted string in which it begins: -H 'X-Auth-Token: x' https://y."""
     content = text[value.begin : value.end]
     if b'"' not in content and b"'" not in content:
         return value
@@ -155,7 +155,7 @@ def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
 
 
 def _of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
-    """Return the values behind the name, or before it."""
+    """Return the values after the name, or before it."""
     before = text[max(0, begin - 160) : begin]
     if NAMED.search(before) and (found := _of_pair(text, begin, end)):
         return found
@@ -179,7 +179,7 @@ def _of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
 
 
 def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
-    """Yield the patterns for a value after the name that fit the text before the name."""
+    """Yield the value patterns that apply, given the text before the name."""
     yield CHANGED
     if b"<parameter " in before:
         yield DEFAULT
@@ -217,12 +217,12 @@ def of_word(text: bytes, begin: int) -> list[ValueSpan]:
 
 
 def _goes_on(text: bytes, end: int) -> bool:
-    """Return whether a word goes on behind its quotes, as in 'a'"b" and "a"b."""
+    """Return whether a word continues after its quotes, as in 'a'"b" and "a"b."""
     return bool(re.match(rb"""[\w"'$\\]""", text[end : end + 1]))
 
 
 def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
-    """Return the values behind a separator."""
+    """Return the values after a separator."""
     begin, begins_line = separator.end(), _line_begins(before)
     if separator["close"] and (next_line := NEXT_LINE.match(text, begin)):
         return of_word(text, next_line.end())
@@ -272,7 +272,7 @@ def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     found = VALUE_BEHIND.match(text, end)
     if not found:
         start = max(0, begin - MOST)
-        # In a tag, a brace is a letter.
+        # Inside an XML tag, a brace is an ordinary character.
         opening = text.rfind(b"<", start, begin)
         if opening < 0 or text.find(b">", opening, begin) >= 0:
             opening = max(opening, text.rfind(b"{", start, begin), start)

@@ -8,8 +8,8 @@
 PATH=$PATH:/usr/sbin:/sbin
 CRM_alert_rc=${CRM_alert_rc-} CRM_alert_node=${CRM_alert_node-}
 
-# Succeeds if the lost node was shut down; the DC may need some seconds to record that.  A node that was fenced looks the
-# same, and so does a remote node, but the fencing and the failed connection are events of their own.
+# Succeeds if the lost node was shut down; the DC may need a few seconds to record that.  A node that was fenced looks
+# the same, and so does a remote node, but the fencing and the failed connection are events of their own.
 left_on_purpose() {
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         cibadmin --query --xpath "//node_state[@uname='$CRM_alert_node'][@expected='down' or @remote_node='true']" && return
@@ -48,5 +48,5 @@ node) [ "${CRM_alert_desc-}" = lost ] || exit 0; what="$CRM_alert_node lost" ;;
 fencing) what="fencing of $CRM_alert_node" ;;
 *) exit 0 ;;
 esac
-# Pacemaker ends an agent that takes long, so the rest goes on without it.
+# Pacemaker ends an agent that takes long, so the rest continues without it.
 setsid /bin/sh "$0" failure "$what" </dev/null >/dev/null 2>&1 &

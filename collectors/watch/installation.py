@@ -1,7 +1,7 @@
-"""Switches on and off that the nodes of a cluster gather bundles by themselves.
+"""Enables and disables automatic collection on the nodes of a cluster.
 
-Pacemaker calls an alert agent at each event ("Alerts" in Pacemaker Explained; since 1.1.15).  The agent has to be on all
-nodes before the CIB names it, and may go only after that.
+Pacemaker calls an alert agent for each event ("Alerts" in Pacemaker Explained; since 1.1.15).  The agent must exist on
+all nodes for as long as the CIB refers to it.
 """
 
 import shlex
@@ -27,9 +27,9 @@ REMOVE = (
 def switch_on(
     access: ssh.Access, nodes: Iterable[str], program: str, keep: int, then: Path | None = None
 ) -> Mapping[str, str]:
-    """Install the agent on all nodes, then tell the cluster of it; return the problem of each node that has one.
+    """Install the agent on all nodes, then add the alert to the CIB; return the errors by node.
 
-    With a problem, the cluster is told nothing.  Raises UserError if the cluster refuses.
+    If any node fails, the CIB is not changed.  Raises UserError if the cluster rejects the change.
     """
     settings = {"program": program, "keep": str(keep), "alert": (HERE / "alert.sh").read_text("utf-8").rstrip("\n")}
     settings["then_option"] = shlex.join(["--then", str(then)]) if then else ""
@@ -40,14 +40,14 @@ def switch_on(
 
 
 def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:
-    """Take the agent from the cluster, then from all nodes; return the problem of each node that has one."""
+    """Remove the alert from the CIB, then the agent from all nodes; return the errors by node."""
     _tell_cluster(REMOVE)
     return _on_all(access, nodes, _program("remove_watch", {}))
 
 
 def _program(function: str, settings: Mapping[str, str]) -> str:
-    given = "\n".join(f"{name}={shlex.quote(value)}" for name, value in settings.items())
-    return f"{given}\n{(HERE / 'node.sh').read_text('utf-8')}\n{function}\n"
+    assignments = "\n".join(f"{name}={shlex.quote(value)}" for name, value in settings.items())
+    return f"{assignments}\n{(HERE / 'node.sh').read_text('utf-8')}\n{function}\n"
 
 
 def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str, str]:

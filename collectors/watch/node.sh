@@ -1,7 +1,7 @@
 #!/bin/sh
-# Installs and removes what lets a node gather bundles by itself.  installation.py puts before it the settings: program, the
-# path of ha-report, keep, the number of bundles, then_option, the quoted option --then, and alert, the text of alert.sh.
-# It calls `install_watch` or `remove_watch`.
+# Installs and removes automatic collection on a node.  installation.py calls `install_watch` or `remove_watch`, after
+# setting program (the path of ha-report), keep (the number of bundles), then_option (the quoted option --then) and
+# alert (the text of alert.sh).
 
 : "${program=}" "${keep=}" "${then_option=}" "${alert=}"
 
@@ -26,14 +26,14 @@ install_watch() {
     mkdir -p "$home/bundles" || exit
     chmod 700 "$home/bundles"
     printf '%s\n' "$alert" >"$home/alert" || exit
-    # Nothing of the caller gets here but one line of standard input; sudo sets the environment.
+    # The caller controls only one line of standard input; sudo resets the environment.
     printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep${then_option:+ $then_option}" >"$home/gather" || exit
     chmod 755 "$home/alert" "$home/gather"
     allow_gathering
 }
 
-# Lets hacluster start the gathering, and tries that.  The alert agent has no terminal; sudo-rs does not know requiretty,
-# so that is only mentioned where the call fails without.
+# Allows hacluster to start the collection, and tests that.  The alert agent has no terminal, but sudo-rs does not know
+# requiretty, so !requiretty is added only if the first test fails.
 allow_gathering() {
     umask 227
     rule="hacluster ALL=(root) NOPASSWD: $home/gather \"\""
@@ -43,7 +43,7 @@ allow_gathering() {
     fail "sudo does not let hacluster start the gathering: $(printf %s "${refusal-}" | tr '\n' ' ')"
 }
 
-# Makes the lines $@ our file of sudoers, unless visudo rejects them.  sudo passes over a name with a dot.
+# Installs the lines $@ as our sudoers file, unless visudo rejects them.  sudo ignores file names with a dot.
 allow() {
     printf '%s\n' "$@" >"$sudoers.new" &&
         { ! command -v visudo >/dev/null || visudo -c -f "$sudoers.new" >/dev/null; } &&

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from ha_report.files.bundle_format import is_bundle
 
-FOLLOWS_S = 600  # what fails so soon after the beginning of an incident belongs to it
-KNOWN_S = 24 * 3600  # what failed within this time fails again, which is no new incident
+FOLLOWS_S = 600  # failures within this time of an incident's start belong to it
+KNOWN_S = 24 * 3600  # the same failure within this time is not a new incident
 
 
 def begins_incident(state: Path, failure: str, now_s: float) -> bool:
@@ -36,11 +36,11 @@ def _remembered(text: str) -> tuple[float, dict[str, float]]:
 
 
 def bundles_in(folder: Path) -> Sequence[Path]:
-    """Return the bundles in a folder, the oldest first: they are named after their time."""
+    """Return the bundles in a directory, the oldest first: they are named after their time."""
     return sorted(path for path in folder.iterdir() if path.is_dir() and is_bundle(path)) if folder.is_dir() else []
 
 
 def remove_oldest(folder: Path, keep: int) -> None:
-    """Remove all bundles in a folder but the last `keep`."""
+    """Remove all bundles in a directory but the last `keep`."""
     for path in bundles_in(folder)[:-keep]:
         shutil.rmtree(path, ignore_errors=True)

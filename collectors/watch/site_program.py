@@ -1,6 +1,6 @@
 """Runs the site's own program after an automatic collection.
 
-It runs as root, and the cluster's account decides when.  So nobody but root may be able to change or replace it.
+It runs as root, triggered by the cluster's account, so only root may be able to change or replace it.
 """
 
 import os
@@ -28,7 +28,7 @@ def objection(program: Path) -> str | None:
 
 
 def _way_to(path: Path) -> Iterator[Path]:
-    """Yield each folder, link and file that decides what an existing path means."""
+    """Yield each directory, link and file involved in resolving an existing path."""
     for part in (*reversed(path.parents), path):
         yield part
         if part.is_symlink():

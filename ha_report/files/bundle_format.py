@@ -1,7 +1,7 @@
-"""The bundle's shape on disk: the contract between collecting and reading.
+"""The on-disk format of a bundle, shared by the collector and the readers.
 
-A bundle is a folder with manifest.json, description.txt and a folder for each node.  The
-manifest says what was asked, what came, what did not and why; docs/bundle.md describes it.
+A bundle is a directory with manifest.json, description.txt and a subdirectory for each node.  The manifest records what
+was requested, what was collected, and why anything is missing; docs/bundle.md describes it.
 """
 
 import json
@@ -21,32 +21,32 @@ MANIFEST = "manifest.json"
 DESCRIPTION = "description.txt"
 DIFFERENCES = "differences.txt"  # between the nodes
 
-# Status of an item.  "failed" with an exit status is the command's own word; without, it never came.
+# Status of an item.  "failed" with an exit status means that the command failed; without one, nothing was received.
 OK, EMPTY, MISSING, FAILED = "ok", "empty", "missing", "failed"
 TIMED_OUT, TRUNCATED, SKIPPED = "timed-out", "truncated", "skipped"
-# What programs and node.sh write where only root gets an answer.
+# Errors of programs and node.sh that mean that root is required.
 REFUSED = re.compile("Permission denied|Insufficient privileges|only root may|answers root")
-# What Pacemaker's tools write then, too, and also where no cluster runs.
+# Pacemaker's tools print this additional error both without root and when the cluster is stopped.
 REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not connected")
-# Problems of an item that are told apart.
+# Values of `ItemRecord.problem` that get special treatment.
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
 _HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
 _BLOCK = 1 << 20
-_EDITED = 0.9  # share of its size that is left of a file in which somebody only replaced names
+_EDITED = 0.9  # a file that keeps this fraction of its size counts as edited, not truncated
 
 # State of a node.
 COMPLETE, PARTIAL, UNREACHABLE = "complete", "partial", "unreachable"
 
 
 class NotABundle(UserError):
-    """What should be a bundle holds no manifest that can be read."""
+    """The directory has no readable manifest."""
 
 
 @dataclass
 class ItemRecord:
-    """How one item of a node went; its file, if any came, is NODE/name."""
+    """The result of collecting one item from a node; its file, if any, is NODE/name."""
 
     name: str
     status: str
@@ -55,12 +55,12 @@ class ItemRecord:
     sha256: str | None = None  # of the file as it is in the bundle; None: there is none
     seconds: float | None = None
     command: str | None = None
-    problem: str | None = None  # what the command said on standard error, or why nothing came
+    problem: str | None = None  # the command's standard error, or why nothing was received
     redacted: dict[str, int] = field(default_factory=dict)  # name of what was masked -> how often
 
     @property
-    def came(self) -> bool:
-        """Whether there is no use in asking for it again."""
+    def was_received(self) -> bool:
+        """Whether the node delivered a final result, so that a retry would not help."""
         return self.status not in (TIMED_OUT, SKIPPED) and not (self.status == FAILED and self.exit_status is None)
 
     @property
@@ -70,28 +70,28 @@ class ItemRecord:
 
     @property
     def is_cut_off(self) -> bool:
-        """Whether a part of it came before the connection was lost; the files of a folder come whole or not at all."""
+        """Whether the connection was lost in mid-transfer; files in a directory item are never partial."""
         return self.problem == CUT_OFF and self.bytes > 0 and "/" not in self.name
 
 
 @dataclass
 class NodeRecord:
-    """How one node went."""
+    """The result of collecting from one node."""
 
     name: str
     state: str = UNREACHABLE
     problem: str | None = None
     over: str = "ssh"  # or "local"
-    clock_offset_s: float | None = None  # the node's clock less that of who asked
+    clock_offset_s: float | None = None  # the node's clock minus the collecting host's
     seconds: float = 0.0
     received_bytes: int = 0  # over the wire, compressed
-    user_id: int | None = None  # of who read there; 0 is root
+    user_id: int | None = None  # the uid that collected on the node; 0 is root
     items: list[ItemRecord] = field(default_factory=list)
     left_out: list[dict[str, str]] = field(default_factory=list)  # each "path" on the node that was not read, and "why"
 
     def lacking(self) -> list[ItemRecord]:
-        """Return the items that should be asked for again."""
-        return [item for item in self.items if not item.came or item in self.refused()]
+        """Return the items that a retry should collect."""
+        return [item for item in self.items if not item.was_received or item in self.refused()]
 
     def refused(self) -> list[ItemRecord]:
         """Return the items that only root may read."""
@@ -104,11 +104,11 @@ class NodeRecord:
 
 @dataclass
 class Manifest:
-    """What manifest.json holds."""
+    """The content of manifest.json."""
 
     version: str  # of ha-report
     cluster: str | None
-    begin: datetime  # of the window; aware, as are all
+    begin: datetime  # start of the time window; all datetimes here are aware
     end: datetime
     created: datetime
     asked: dict[str, Any] = field(default_factory=dict)  # options that a later --retry must repeat
@@ -119,7 +119,7 @@ class Manifest:
         write_private(folder / MANIFEST, json.dumps(self.as_json(), indent=1) + "\n")
 
     def as_json(self) -> dict[str, Any]:
-        """Return what the file holds, in its order."""
+        """Return the JSON object of manifest.json."""
         return {
             "schema": SCHEMA,
             "generator": {"name": "ha-report", "version": self.version},
@@ -132,10 +132,10 @@ class Manifest:
 
     def missing(self) -> list[str]:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
-        return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_nowhere()]
+        return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_not_found()]
 
     def spared(self) -> list[str]:
-        """Return a sentence for each slow node on which items were skipped that a report rarely needs."""
+        """Return a message for each slow node on which optional items were skipped."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
             f"{node}: skipped {some_of(names[node])}, as the node is slow; a report rarely needs that, and --retry adds it"
@@ -144,7 +144,7 @@ class Manifest:
         ]
 
     def absent(self, present: Collection[str]) -> list[str]:
-        """Return the files and folders that were gathered and are not among `present`, also not compressed since."""
+        """Return the collected paths that are missing from `present`; a compressed copy counts as present."""
         known = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
         known |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
         gathered = (
@@ -153,7 +153,7 @@ class Manifest:
         return [path for path in gathered if path not in known]
 
     def changed(self, folder: Path, present: Collection[str]) -> tuple[list[str], list[str]]:
-        """Return those of the files `present` in `folder` that have become much shorter, and those that differ otherwise."""
+        """Compare the `present` files with the manifest; return the much shorter ones, and the otherwise changed ones."""
         shorter: list[str] = []
         edited: list[str] = []
         for name, item in ((f"{node.name}/{item.name}", item) for node in self.nodes for item in node.items):
@@ -165,7 +165,7 @@ class Manifest:
         return shorter, edited
 
     def cut_files(self) -> list[str]:
-        """Return the files that reached their limit of size or time, or of which only a part came."""
+        """Return the files that were truncated by a size limit, a timeout or a lost connection."""
         cut = (TRUNCATED, TIMED_OUT)
         return [
             f"{node.name}/{item.name}"
@@ -174,8 +174,8 @@ class Manifest:
             if item.status in cut or item.is_cut_off
         ]
 
-    def _logs_nowhere(self) -> Iterator[str]:
-        """Yield a sentence for each log that the user named, and no node has."""
+    def _logs_not_found(self) -> Iterator[str]:
+        """Yield a message for each requested log that no node has."""
         for path in (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ())):
             found = [item for node in self.nodes for item in node.items if item.command == path]
             if found and all(item.status == MISSING for item in found):
@@ -185,7 +185,7 @@ class Manifest:
 def _missing_of(node: NodeRecord) -> list[str]:
     if node.state == UNREACHABLE:
         return [f"{node.name}: not gathered: {node.problem}"]
-    lost = [item.name for item in node.items if item.status == FAILED and not item.came and not item.bytes]
+    lost = [item.name for item in node.items if item.status == FAILED and not item.was_received and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
     words = (
         [f"{node.name}: not all came: {node.problem}" + (f"; missing: {some_of(lost)}" if lost else "")]
@@ -211,9 +211,9 @@ def _missing_of(node: NodeRecord) -> list[str]:
     return [*words, *(f"{node.name}: left out {some_of(paths[why])}: {why}" for why in paths)]
 
 
-def some_of(names: Sequence[str], most: int = MOST_NAMED) -> str:
-    """Return the first of many names, and how many follow."""
-    return ", ".join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")
+def some_of(names: Sequence[str], limit: int = MOST_NAMED) -> str:
+    """Join the first names with commas, adding "and N more" for the rest."""
+    return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")
 
 
 def is_bundle(folder: Path) -> bool:
@@ -260,13 +260,13 @@ def _node_record(row: dict[str, Any]) -> NodeRecord:
 
 
 def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
-    """Return the fields of a row that this version knows; a later one may write more."""
+    """Return the fields that this version knows; later versions may write more."""
     names = {entry.name for entry in fields(row_type)}
     return {name: value for name, value in row.items() if name in names}
 
 
 def sha256_of(paths: Iterable[Path]) -> str:
-    """Return the hash of the files, one behind the other."""
+    """Return the SHA-256 of the concatenated files."""
     from hashlib import sha256  # noqa: PLC0415 - it loads OpenSSL, and only our own bundles need it
 
     digest = sha256()

@@ -1,7 +1,7 @@
-"""Opens plain and compressed files alike; the first bytes tell which, never the name.
+"""Opens plain and compressed files alike; the format is detected from the magic bytes, not the name.
 
-A fast decoder reads what is large.  Where it fails the standard one goes on from the same byte: it gives all that stands before
-a defect, and says what that is.
+Large files use a fast decoder.  If that fails, the standard decoder continues from the same offset, because it returns
+all data before the damage and reports a precise error.
 
 Formats: RFC 1952 for gzip, RFC 8878 for zstd, "The .xz File Format" 1.1 for xz.
 """
@@ -21,13 +21,14 @@ from ha_report.processes import cores
 _STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
-_LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
-_BUFFER = 1 << 15  # bytes; who asks for more is given it without a copy
+_LARGE = 1 << 18  # compressed size from which the fast decoder pays off
+_BUFFER = 1 << 15  # bytes; larger reads bypass the buffer
 _SKIPPED = 1 << 17  # bytes at a time
-AT_ONCE = 1 << 16  # bytes to ask a standard decoder for: of a file that is cut off so many may be lost
-# Of bzip2.  Two at least, as a single one gives blocks before it has proved their sums; of a bomb each holds up to 100 MB.
+AT_ONCE = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
+# Minimum and maximum threads for bzip2.  A single thread returns blocks before verifying their checksums; with a
+# decompression bomb, each thread holds up to 100 MB.
 _THREADS = 2, 4
-MAGIC_BYTES = 6  # that tell the format
+MAGIC_BYTES = 6  # enough to detect the format
 
 DAMAGE = (EOFError, OSError)  # what a damaged or truncated stream raises, whichever decoder reads it
 
@@ -40,25 +41,25 @@ def compression_of(head: bytes) -> str | None:
 
 
 def is_compressed(path: Path) -> bool:
-    """Say whether a file is compressed."""
+    """Return whether a file is compressed."""
     with path.open("rb") as file:
         return compression_of(file.read(MAGIC_BYTES)) is not None
 
 
 class DecompressedStream(io.BufferedReader):
-    """The contents of a compressed file, as a stream; `fast` says to try a fast decoder first."""
+    """A stream of a compressed file's content; with `fast`, a fast decoder is tried first."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
         self._decoding = _Decoding(file, kind, fast=fast)
         self._damage: Exception | None = None
         super().__init__(self._decoding, _BUFFER)
 
-    def fill(self, room: memoryview) -> int:
-        """Fill `room` and return how far; less than all is the end, or damage, which the next call raises."""
+    def fill(self, buffer: memoryview) -> int:
+        """Fill `buffer` and return the byte count; a short count means end of file, or damage that the next call raises."""
         size = 0
-        while size < len(room) and self._damage is None:
+        while size < len(buffer) and self._damage is None:
             try:
-                more = self.readinto1(room[size:])
+                more = self.readinto1(buffer[size:])
             except Exception as problem:  # noqa: BLE001 - raised again below
                 self._damage = problem
             else:
@@ -70,14 +71,14 @@ class DecompressedStream(io.BufferedReader):
         return size
 
     def packed(self) -> int:
-        """Return how many bytes of the file were read for what was given, or a few more."""
+        """Return roughly how many compressed bytes have been consumed."""
         return self._decoding.packed()
 
 
 def decompressed(file: BinaryIO, *, whole: bool = True) -> io.BufferedReader:
-    """Return a stream of the contents of `file`, whatever it is compressed by; itself if it is not.
+    """Return a decompressing stream for `file`, or `file` itself if it is not compressed.
 
-    Where not the `whole` of it is wanted, no fast decoder is begun: it would read ahead for nothing.
+    Pass `whole=False` to read only the beginning; that avoids the fast decoders, which read ahead.
     """
     kind = compression_of(file.read(MAGIC_BYTES))
     file.seek(0)
@@ -85,14 +86,14 @@ def decompressed(file: BinaryIO, *, whole: bool = True) -> io.BufferedReader:
 
 
 def _is_large(file: BinaryIO) -> bool:
-    with suppress(OSError, AttributeError):  # it is no file of the system
+    with suppress(OSError, AttributeError):  # the stream has no file descriptor
         return os.fstat(file.fileno()).st_size >= _LARGE
     return False
 
 
 @contextmanager
 def opened(path: Path, *, whole: bool = True) -> Iterator[io.BufferedReader]:
-    """Give the file's bytes as they were before compression, to be read as a stream; `whole` is as above."""
+    """Open a file and yield its decompressed content as a stream; see `decompressed` for `whole`."""
     with path.open("rb") as file, decompressed(file, whole=whole) as plain:
         yield plain
 
@@ -114,7 +115,7 @@ def _fast_decoder(kind: str, file: BinaryIO) -> Any:
     if kind == "xz":
         from lzma_mt import LZMAFile  # noqa: PLC0415
 
-        # On one thread: of several each holds a block, which may call itself any size.
+        # Single-threaded: each further thread would buffer a block, and a block can declare any size.
         return LZMAFile(file)  # type: ignore[abstract]
     if kind == "zstd":
         from ha_report.files.zstandard import FastReader  # noqa: PLC0415
@@ -124,14 +125,14 @@ def _fast_decoder(kind: str, file: BinaryIO) -> Any:
 
 
 class _Decoding(io.RawIOBase):
-    """What decoders give, one after the other: the fast one, if there is one, and the standard one."""
+    """A raw stream that uses the fast decoder, if any, and falls back to the standard one."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
         super().__init__()
         self._file, self._kind, self._fast = file, kind, fast
-        # Made by the first reading: it may have threads, and those do not go along into another process.
+        # Created on the first read, since its threads would not survive a fork.
         self._decoder: Any = None
-        self._given = 0  # bytes
+        self._position = 0  # in the decompressed content
 
     def readable(self) -> bool:
         return True
@@ -139,26 +140,26 @@ class _Decoding(io.RawIOBase):
     def seekable(self) -> bool:
         return True
 
-    def readinto(self, room: Any, /) -> int:
-        """Fill `room` as far as one step of the decoder goes; 0 at the end."""
-        size = self._fast_or_none(room) if self._fast else None
+    def readinto(self, buffer: Any, /) -> int:
+        """Decode one chunk into `buffer` and return its size; 0 at the end."""
+        size = self._read_fast(buffer) if self._fast else None
         if size is None:
-            size = self._standard(room)
-        self._given += size
+            size = self._read_standard(buffer)
+        self._position += size
         return size
 
-    def seek(self, place: int, whence: int = os.SEEK_SET, /) -> int:
-        """Go on at the byte `place` of the contents, or at their end: by reading up to there."""
+    def seek(self, offset: int, whence: int = os.SEEK_SET, /) -> int:
+        """Seek to `offset` in the decompressed content, or to its end, by reading up to there."""
         if whence != os.SEEK_SET:
             raise io.UnsupportedOperation("from where its contents begin only")
-        if place < self._given:
-            self._begin_again()
-        while self._given < place and self.readinto(memoryview(bytearray(min(place - self._given, _SKIPPED)))):
+        if offset < self._position:
+            self._rewind()
+        while self._position < offset and self.readinto(memoryview(bytearray(min(offset - self._position, _SKIPPED)))):
             pass
-        return self._given
+        return self._position
 
     def tell(self) -> int:
-        return self._given
+        return self._position
 
     def packed(self) -> int:
         return self._decoder.packed() if isinstance(self._decoder, _Bzip2) else self._file.tell()
@@ -167,33 +168,33 @@ class _Decoding(io.RawIOBase):
         self._close_decoder()
         super().close()
 
-    def _fast_or_none(self, room: Any) -> int | None:
-        """Return what the fast decoder gives; None where the standard one has taken its place."""
+    def _read_fast(self, buffer: Any) -> int | None:
+        """Read with the fast decoder; if it fails, switch to the standard decoder and return None."""
         try:
             self._decoder = self._decoder or _fast_decoder(self._kind, self._file)
-            size: int = self._decoder.readinto1(room)
-            if not size and not self._given:
+            size: int = self._decoder.readinto1(buffer)
+            if not size and not self._position:
                 raise EOFError  # noqa: TRY301 - nothing at all may be a defect
         except Exception:  # noqa: BLE001 - it is missing, or met a defect, which the standard one names
-            self._fast, place = False, self._given
-            self._begin_again()
-            self.seek(place)
+            self._fast, offset = False, self._position
+            self._rewind()
+            self.seek(offset)
             return None
         return size
 
-    def _standard(self, room: Any) -> int:
+    def _read_standard(self, buffer: Any) -> int:
         try:
             self._decoder = self._decoder or _standard_decoder(self._kind, self._file)
-            return cast("int", self._decoder.readinto1(memoryview(room)[:AT_ONCE]))
+            return cast("int", self._decoder.readinto1(memoryview(buffer)[:AT_ONCE]))
         except (*DAMAGE, MemoryError):
             raise
-        except Exception as problem:  # each decoder has an error of its own
+        except Exception as problem:  # each decoder has a different exception class
             raise OSError(str(problem)) from problem
 
-    def _begin_again(self) -> None:
+    def _rewind(self) -> None:
         self._close_decoder()
         self._file.seek(0)
-        self._given = 0
+        self._position = 0
 
     def _close_decoder(self) -> None:
         if self._decoder is not None:
@@ -202,7 +203,7 @@ class _Decoding(io.RawIOBase):
 
 
 class _Bzip2(io.BufferedReader):
-    """The decoder of several threads, which read elsewhere than their file stands."""
+    """The multi-threaded bzip2 decoder, whose progress cannot be taken from the file position."""
 
     def __init__(self, file: BinaryIO) -> None:
         from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415

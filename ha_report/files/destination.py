@@ -1,4 +1,4 @@
-"""Where results go: never through a link, whole or not at all, and for their owner alone."""
+"""Writes results safely: atomically, readable only by their owner, and never through a symbolic link."""
 
 import errno
 import os
@@ -10,13 +10,13 @@ from typing import BinaryIO
 
 from ha_report.errors import DestinationInTheWay, UserError
 
-# Linux: renameat2(2); what a system, or one of its disks, says that cannot do it.
+# Constants of Linux's renameat2(2), and the errors of kernels and file systems that do not support it.
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
 CANNOT_EXCHANGE = (errno.EINVAL, errno.ENOSYS, errno.EOPNOTSUPP)
 
 
 class DestinationIsALink(DestinationInTheWay):
-    """DEST is a symbolic link: what it leads to may be another's choice.  Exit status 2, as of a wrong command line."""
+    """DEST is a symbolic link, whose target another user may control.  Exit status 2, as for a usage error."""
 
     exit_code = 2
 
@@ -25,7 +25,7 @@ class DestinationIsALink(DestinationInTheWay):
 
 
 class NoScratch(UserError):
-    """Nothing can be kept for the time being."""
+    """No temporary directory can be created."""
 
     def __init__(self, error: OSError) -> None:
         super().__init__(
@@ -43,15 +43,15 @@ def refuse_links(*paths: Path | None) -> None:
 
 @contextmanager
 def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
-    """Give a private folder for what is needed for the time being; raises NoScratch where there can be none.
+    """Yield a private temporary directory; raises NoScratch if none can be created.
 
-    That it cannot be removed is no reason to lose what was made with it.
+    Errors during its removal are ignored, so that the result is not lost.
     """
     try:
-        made = TemporaryDirectory(prefix=prefix, ignore_cleanup_errors=True)
+        directory = TemporaryDirectory(prefix=prefix, ignore_cleanup_errors=True)
     except OSError as error:
         raise NoScratch(error) from error
-    with made as name:
+    with directory as name:
         yield Path(name)
 
 
@@ -61,33 +61,33 @@ def new_private(path: Path) -> BinaryIO:
 
 
 def write_private(path: Path, text: str | Iterable[str]) -> None:
-    """Write a text, or the parts of one, into a new file that only its owner may read."""
+    """Write a text, or a sequence of chunks, to a new file that only its owner may read."""
     with new_private(path) as file:
         file.writelines(map(str.encode, [text] if isinstance(text, str) else text))
 
 
 @contextmanager
 def drafted(path: Path) -> Iterator[BinaryIO]:
-    """Give a file that only its owner may read; it replaces `path` once it is whole, and on an error that stays."""
+    """Yield a private temporary file that replaces `path` on success; on an error, `path` is unchanged."""
     descriptor, name = mkstemp(prefix=".ha-report-", dir=path.parent)
     try:
         with os.fdopen(descriptor, "wb") as file:
             yield file
         Path(name).replace(path)
     except BaseException:
-        with suppress(OSError):  # what went wrong before is what counts
+        with suppress(OSError):  # report the original error instead
             Path(name).unlink()
         raise
 
 
 def write_whole(path: Path, text: str) -> None:
-    """Write a text as `drafted` does; raises OSError."""
+    """Write a text atomically; raises OSError."""
     with drafted(path) as file:
         file.write(text.encode())
 
 
 def write_page(page: Path, text: str) -> None:
-    """Write the file that -o names, and the folders above it; raises UserError."""
+    """Write the output file named by -o, creating its parent directories; raises UserError."""
     try:
         page.parent.mkdir(parents=True, exist_ok=True)
         write_whole(page, text)
@@ -96,9 +96,10 @@ def write_page(page: Path, text: str) -> None:
 
 
 def exchange(new: Path, old: Path) -> None:
-    """Let two files or folders of one disk change places: in one moment where the system can do that.
+    """Swap two files or directories on one file system, atomically if the system supports it.
 
-    On OSError both are where they were; where it takes steps and the disk fails for good, the old one is beside its place.
+    On OSError both are unchanged, unless the rollback of a non-atomic swap fails too; then `old` is left in a hidden
+    sibling directory.
     """
     if not _exchanged_at_once(new, old):
         exchange_in_steps(new, old)
@@ -119,7 +120,7 @@ def _exchanged_at_once(new: Path, old: Path) -> bool:
 
 
 def exchange_in_steps(new: Path, old: Path) -> None:
-    """Do the same by three renames: for a moment nothing has the name of the old one."""
+    """Swap two paths with three renames; for a moment, `old` does not exist."""
     folder = Path(mkdtemp(prefix=f".{old.name[:80]}-old-", dir=old.parent))
     try:
         old.rename(folder / "old")
@@ -130,5 +131,5 @@ def exchange_in_steps(new: Path, old: Path) -> None:
             raise
         (folder / "old").rename(new)
     finally:
-        with suppress(OSError):  # what is still in it is not to be lost
+        with suppress(OSError):  # keep the directory if it is not empty
             folder.rmdir()

@@ -1,66 +1,66 @@
-"""Lines of a compressed file that are kept, so that a quote need not unpack it again from its beginning."""
+"""Caches lines of a compressed file, so that quoting them does not decompress the file again."""
 
 from bisect import bisect_right
 from dataclasses import dataclass, field
 
-LONGEST = 8000  # bytes of a line that are kept; of UTF-8, a quote of 2,000 characters has no more
-_PIECE = 1 << 14  # bytes, from which on another piece is begun: to come to a line its piece is split
+LONGEST = 8000  # enough for a quote of 2,000 characters in UTF-8
+_PIECE = 1 << 14  # a new chunk starts at this size; a lookup splits one chunk into lines
 
 
 @dataclass
 class KeptLines:
-    """Stretches of whole lines, in the order of the file, none twice."""
+    """Non-overlapping ranges of complete lines, in file order."""
 
-    _firsts: list[int] = field(default_factory=list)  # numbers of the first lines of the pieces
-    _pieces: list[bytearray] = field(default_factory=list)
-    _next: int = 0  # the line behind the last one
+    _first_lines: list[int] = field(default_factory=list)  # the first line number of each chunk
+    _chunks: list[bytearray] = field(default_factory=list)
+    _next_line: int = 0  # the number after that of the last cached line
 
     def __bool__(self) -> bool:
-        """Say whether any line is kept."""
-        return bool(self._firsts)
+        """Return whether any line is kept."""
+        return bool(self._first_lines)
 
     def add(self, first: int, lines: bytes, *, overlong: bool) -> int:
-        """Keep whole lines, of which none is kept or stands before one that is, from the line `first` on.
+        """Cache complete lines that start at line number `first`, which must be after all cached lines.
 
-        Return how many bytes are kept of them; `overlong` says whether one of them is longer than LONGEST.
+        Return the number of bytes stored.  `overlong` means that a line exceeds MAX_KEPT_LINE_BYTES.
         """
         if overlong:
             lines = b"\n".join(line[:LONGEST] for line in lines.split(b"\n"))
-        if not self._pieces or first != self._next or len(self._pieces[-1]) >= _PIECE:
-            self._firsts.append(first)
-            self._pieces.append(bytearray())
-        self._pieces[-1] += lines
-        self._next = first + lines.count(b"\n")
+        if not self._chunks or first != self._next_line or len(self._chunks[-1]) >= _PIECE:
+            self._first_lines.append(first)
+            self._chunks.append(bytearray())
+        self._chunks[-1] += lines
+        self._next_line = first + lines.count(b"\n")
         return len(lines)
 
     def cut(self, line: int) -> int:
-        """Forget what is kept from `line` on; return how many bytes that was."""
-        if line >= self._next:
+        """Drop the cached lines from `line` on; return the number of bytes freed."""
+        if line >= self._next_line:
             return 0
-        forgotten = 0
-        while self._firsts and self._firsts[-1] >= line:
-            forgotten += len(self._pieces.pop())
-            self._firsts.pop()
-        if self._firsts:
-            lines = self._split(len(self._pieces) - 1)[: line - self._firsts[-1]]
-            forgotten += len(self._pieces[-1])
-            self._pieces[-1] = bytearray(b"\n".join([*lines, b""]))
-            forgotten -= len(self._pieces[-1])
-            self._next = self._firsts[-1] + len(lines)
-        return forgotten
+        freed = 0
+        while self._first_lines and self._first_lines[-1] >= line:
+            freed += len(self._chunks.pop())
+            self._first_lines.pop()
+        if self._first_lines:
+            lines = self._split(len(self._chunks) - 1)[: line - self._first_lines[-1]]
+            freed += len(self._chunks[-1])
+            self._chunks[-1] = bytearray(b"\n".join([*lines, b""]))
+            freed -= len(self._chunks[-1])
+            self._next_line = self._first_lines[-1] + len(lines)
+        return freed
 
     def lines(self, first: int, last: int) -> list[bytes] | None:
         """Return the lines from `first` to `last`; None unless all of them are kept."""
-        piece = bisect_right(self._firsts, first) - 1
-        begin, found = (self._firsts[piece], self._split(piece)) if piece >= 0 else (first, [])
-        while begin + len(found) <= last and self._goes_on(piece, begin + len(found)):
-            piece += 1
-            found += self._split(piece)
+        chunk = bisect_right(self._first_lines, first) - 1
+        begin, found = (self._first_lines[chunk], self._split(chunk)) if chunk >= 0 else (first, [])
+        while begin + len(found) <= last and self._continues_at(chunk, begin + len(found)):
+            chunk += 1
+            found += self._split(chunk)
         return found[first - begin : last + 1 - begin] if begin + len(found) > last else None
 
-    def _split(self, piece: int) -> list[bytes]:
-        return bytes(self._pieces[piece]).removesuffix(b"\n").split(b"\n")
+    def _split(self, chunk: int) -> list[bytes]:
+        return bytes(self._chunks[chunk]).removesuffix(b"\n").split(b"\n")
 
-    def _goes_on(self, piece: int, line: int) -> bool:
-        """Say whether the next piece begins with `line`."""
-        return 0 <= piece < len(self._firsts) - 1 and self._firsts[piece + 1] == line
+    def _continues_at(self, chunk: int, line: int) -> bool:
+        """Return whether the next chunk begins with `line`."""
+        return 0 <= chunk < len(self._first_lines) - 1 and self._first_lines[chunk + 1] == line

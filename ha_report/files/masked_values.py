@@ -1,8 +1,9 @@
-"""The mask of a value in a service's configuration, by which equal values can be told from different ones.
+"""Numbered masks in service configurations, which show whether two masked values are equal.
 
     password = ******~kqzv12
 
-The number counts the distinct values that one run has masked, so it says nothing of the value.  The letters name that run.
+The number counts the distinct values masked in one run, so it reveals nothing about the value.  The letters identify
+the run.
 """
 
 from collections.abc import Iterable
@@ -20,5 +21,5 @@ def are_comparable(texts: Iterable[str]) -> bool:
 
 
 def without_numbers(text: str) -> str:
-    """Return a text in which all masks are alike."""
+    """Replace numbered masks with plain ones."""
     return MASKED.sub("******", text)

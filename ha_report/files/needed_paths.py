@@ -1,4 +1,4 @@
-"""The rows of needs.txt that name a path: what the collector and the diagnosis must agree on."""
+"""Definitions for the path entries of needs.txt, shared by the collector and the diagnosis."""
 
 from itertools import accumulate
 
@@ -20,10 +20,10 @@ PATH_KINDS = (
 
 
 def with_parents(path: str) -> list[str]:
-    """Return the directories on the way to a path, from the top, and the path itself."""
+    """Return the ancestors of a path, outermost first, followed by the path itself."""
     return list(accumulate(f"/{name}" for name in path.split("/") if name))
 
 
 def is_system_library(path: str) -> bool:
-    """Say whether a path is a shared library of the distribution, which is not tested for each account."""
+    """Return whether a path is a shared library of the distribution, which is not tested for each account."""
     return path.startswith(("/usr/lib", "/lib")) and ".so" in path

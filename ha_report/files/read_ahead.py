@@ -14,7 +14,7 @@ from queue import Empty, Queue
 from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compression_of
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
-_STEP_BYTES = 1 << 17  # of the same; after each step the thread waits for Python's lock, and decoders ask for only 8 kB
+_STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
 _BLOCK_BYTES, _MOST_BLOCKS = 1 << 20, 32
 _started: dict[Path, "ReadAhead"] = {}
 
@@ -25,34 +25,34 @@ class _LargeSteps(io.FileIO):
 
 
 class ReadAhead:
-    """The contents of an xz file; an error of the decoder is raised after all that came before it."""
+    """The content of an xz file; a decoder error is raised only after all earlier data has been read."""
 
     def __init__(self, path: Path) -> None:
         self._blocks: Queue[tuple[bytes, int] | Exception] = Queue(_MOST_BLOCKS)
         self._block, self._packed = io.BytesIO(), 0
-        self._is_over = False
+        self._is_finished = False
         self._thread = threading.Thread(target=self._decode, args=(path,), daemon=True)
         self._thread.start()
 
     def read1(self, size: int) -> bytes:
         """Return up to `size` bytes; none at the end."""
-        if (data := self._block.read(size)) or self._is_over:
+        if (data := self._block.read(size)) or self._is_finished:
             return data
         block = self._blocks.get()
         if isinstance(block, Exception):
-            self._is_over = True
+            self._is_finished = True
             raise block
         data, self._packed = block
-        self._block, self._is_over = io.BytesIO(data), not data
+        self._block, self._is_finished = io.BytesIO(data), not data
         return self._block.read(size)
 
     def packed(self) -> int:
-        """Return how many bytes of the file were read for what was given, or a few more."""
+        """Return roughly how many compressed bytes have been consumed."""
         return self._packed
 
     def close(self) -> None:
         """End the thread."""
-        self._is_over = True
+        self._is_finished = True
         with suppress(Empty):
             while True:
                 self._blocks.get_nowait()
@@ -61,7 +61,7 @@ class ReadAhead:
     def _decode(self, path: Path) -> None:
         try:
             with _LargeSteps(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
-                while not self._is_over and (data := stream.read1(_BLOCK_BYTES)):
+                while not self._is_finished and (data := stream.read1(_BLOCK_BYTES)):
                     self._blocks.put((data, stream.packed()))
             self._blocks.put((b"", path.stat().st_size))
         except Exception as problem:  # noqa: BLE001 - the reader raises it
@@ -69,7 +69,7 @@ class ReadAhead:
 
 
 def start_early(paths: Iterable[str]) -> None:
-    """Begin to decompress those of the files for which that pays."""
+    """Start decompressing the large xz files among `paths`."""
     for path in map(Path, paths):
         if stream := read_ahead(path):
             _started[path] = stream

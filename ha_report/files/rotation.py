@@ -15,7 +15,7 @@ def unrotated(name: str) -> str:
 
 @lru_cache(maxsize=4096)
 def file_order(path: str) -> str:
-    """Return a key that sorts files by name, but those of one log from the oldest on."""
+    """Return a key that sorts files by name, and the rotated files of one log oldest first."""
     folder, slash, name = path.rpartition("/")
     log, count = unrotated(name), _COUNT.search(name)
     age = "2" if log == name else f"1{999 - int(count[1]):03}" if count else "0"

@@ -1,26 +1,26 @@
-"""Regular expressions of rows, so that no crafted line holds them up."""
+"""Regex tools: lazy compilation, required literals, and protection against quadratic search time."""
 
 import re
 from collections.abc import Collection, Iterator
 from functools import cached_property
 from typing import Any, AnyStr, cast
 
-# What a regex may begin with that fits wherever one looks: a run of characters, perhaps behind a word ("(?:Node )?").
+# A repeated character class at the start of a regex, possibly after an optional word such as "(?:Node )?".
 _LEADING_RUN = re.compile(r"^((?:\(\?:[\w ]* \)\?)*)(\((?:\?:|\?P<\w+>))(\\[Sdw]|\[(?:[^\]\\]|\\.)+\])\+")
 _FLAGS = re.compile(r"\(\?[a-zA-Z]+\)")
 _OPENING = re.compile(r"\((?:\?:|\?P<\w+>|(?!\?))")  # of a group, and not of a look-around or flags
 _OPTIONAL = re.compile(r"[?*]|\{0*[,}]")
-# An escape, a set of characters, a run of those that stand for themselves, or one that means something.
+# One token: an escape, a character class, a run of literal characters, or a metacharacter.
 _PIECES = re.compile(
     r"\\(?:x..|u.{4}|U.{8}|N\{.*?\}|\d{1,3}|.)|\[\^?\]?(?:[^\]\\]|\\.)*\]|[^\\\[(){}|?*+.^$]+|.", re.DOTALL
 )
 
 
 def from_run_start(regex: str) -> str:
-    """Return `regex` so that a run which one of its alternatives begins with is only tried from where the run begins.
+    """Add a look-behind, so that a leading repeated character class is tried only at the start of a run.
 
-    Where it matches from further inside, it matches from there, too, and a search takes the leftmost: the result is the
-    same.  But a crafted line, one run of 100,000 characters, is searched once and not 100,000 times.
+    The result of a search is unchanged, since the leftmost match starts there anyway.  But a crafted run of 100,000
+    characters is scanned once instead of 100,000 times.
     """
     return "|".join(
         _LEADING_RUN.sub(lambda found: f"{found[1]}(?<!{found[3]}){found[2]}{found[3]}+", alternative)
@@ -29,7 +29,7 @@ def from_run_start(regex: str) -> str:
 
 
 def _alternatives(regex: str) -> list[str]:
-    """Return what stands between the bars that are in no parenthesis."""
+    """Split a regex into its top-level alternatives."""
     if "|" not in regex:
         return [regex]
     found, depth = [""], 0
@@ -43,17 +43,17 @@ def _alternatives(regex: str) -> list[str]:
 
 
 def needed(regex: str) -> tuple[str, ...]:
-    """Return texts of which one stands in whatever `regex` matches; an empty one where it need not hold any.
+    """Return literals of which every match of `regex` contains at least one; "" means that none is required.
 
-    To look for them takes a hundredth of the time that it takes to compile `regex`.
+    Searching for them takes a hundredth of the time needed to compile `regex`.
     """
-    if _FLAGS.match(regex):  # such as "(?i)": its letters may stand for others
+    if _FLAGS.match(regex):  # flags such as "(?i)" change what a literal matches
         return ("",)
     return tuple(max(_plain_runs(alternative), key=len) for alternative in _alternatives(regex))
 
 
 def always_has(regex: str, texts: Collection[str]) -> bool:
-    """Say whether it is plain from `regex` that whatever it matches has one of `texts` in it."""
+    """Return whether every match of `regex` provably contains one of `texts`."""
     return not _FLAGS.match(regex) and all(
         any(text in run for run in _plain_runs(alternative) for text in texts)
         or any(always_has(group, texts) for group in _required_groups(alternative))
@@ -62,7 +62,7 @@ def always_has(regex: str, texts: Collection[str]) -> bool:
 
 
 def _required_groups(regex: str) -> Iterator[str]:
-    """Yield what is inside each outermost parenthesis that has to match."""
+    """Yield the content of each top-level group that is not optional."""
     depth = begin = 0
     for piece in _PIECES.finditer(regex):
         begin = begin if depth else piece.start()
@@ -73,10 +73,10 @@ def _required_groups(regex: str) -> Iterator[str]:
 
 
 def _plain_runs(regex: str) -> list[str]:
-    """Return the texts that stand for themselves and have to be there, none of what is in a parenthesis."""
+    """Return the mandatory literal runs outside groups."""
     runs, depth = [""], 0
     for piece in _PIECES.findall(regex):
-        if piece in "?*{":  # nothing of the character before it need be there
+        if piece in "?*{":  # the preceding character may be optional
             runs[-1] = runs[-1][:-1]
         depth += (piece in "({") - (piece in ")}")
         if depth or piece in "?*+.^$)}" or piece[0] == "[" or (piece[0] == "\\" and piece[1].isalnum()):
@@ -87,10 +87,10 @@ def _plain_runs(regex: str) -> list[str]:
 
 
 class _WhenUsed:
-    """An expression, and what its `re.Pattern` has once that is there."""
+    """A proxy for `re.Pattern` that compiles the regex on first use."""
 
     def __init__(self, regex: str | bytes, flags: int) -> None:
-        self.pattern = regex  # of which others are made, without this one's being compiled
+        self.pattern = regex  # available without compiling, for building other regexes
         self._flags = flags
 
     @cached_property
@@ -98,16 +98,16 @@ class _WhenUsed:
         return re.compile(self.pattern, self._flags)
 
     def __getattr__(self, name: str) -> Any:
-        if name.startswith("__"):  # what others ask any object for
+        if name.startswith("__"):  # introspection must not trigger compilation
             raise AttributeError(name)
         value = getattr(self._compiled, name)
-        setattr(self, name, value)  # it is found at once the next time
+        setattr(self, name, value)  # later look-ups bypass __getattr__
         return value
 
 
 def when_used(regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
-    """Return `regex`, compiled by the first text that it is held against.
+    """Compile `regex` on first use.
 
-    Python takes a third of a millisecond for each, and a bundle needs few of those that are there.
+    Compiling takes about 0.3 ms per regex, and a bundle needs only a few of them.
     """
     return cast("re.Pattern[AnyStr]", _WhenUsed(regex, flags))

@@ -1,4 +1,4 @@
-"""Decides which arguments of a command that sudo logged may be private: all that a diagnosis does not need.
+"""Finds the arguments of a logged sudo command that may be private: all that the diagnosis does not need.
 
 A password among the arguments of an unknown program has no label, so it cannot be found; it can only be left out.
 """
@@ -23,7 +23,7 @@ _PIECE = when_used(r"[A-Za-z0-9+]{4,}")
 _CHANGE_OF_KIND = when_used(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
 # Subcommands of known programs that take keys or an environment.
 _TAKES_KEYS = when_used(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
-# What only runs the program that follows.
+# Wrappers that just run the command after them.
 _WRAPPER = when_used(
     r"(?:\S*/)?(?:timeout [\d.]{1,9}[smhd]?|nice(?: -n -?\d\d?)?|nohup|setsid) (?=[/a-z][\w./-]*(?: |$))"
 )
@@ -31,7 +31,7 @@ _WRAPPER = when_used(
 _VALUE = when_used(
     r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
 )
-# The programs whose arguments are kept: patterns of the shell, for the last part of the program's path.
+# Shell patterns for the base names of programs whose arguments are kept.
 WITH_ARGUMENTS = tuple(
     (
         "crm crm_* crmadmin cibadmin pcs attrd_updater stonith_admin corosync* pacemaker* sbd booth geostore hb_* dlm_tool"
@@ -41,9 +41,9 @@ WITH_ARGUMENTS = tuple(
         " ip ifup ifdown iptables ip6tables nft firewall-cmd ufw sysctl modprobe rmmod setenforce"
     ).split()
 )
-# These keep all arguments if one is a file that matters: the others are modes, owners and more paths.
+# File utilities, whose arguments are modes, owners and paths, and are kept too.
 ON_FILES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp install ln truncate touch".split())
-LEFT_OUT = "..."  # stands for arguments
+LEFT_OUT = "..."  # replaces private arguments
 
 
 def looks_generated(word: str) -> bool:
@@ -56,7 +56,7 @@ def looks_generated(word: str) -> bool:
 
 
 def without_private_arguments(command: str) -> str:
-    """Return a command in which "..." stands for the arguments that may be private."""
+    """Replace the possibly private arguments of a command with "..."."""
     pieces, done = [], 0
     for begin, end in private_arguments(command):
         pieces += [command[done:begin], LEFT_OUT]
@@ -66,7 +66,7 @@ def without_private_arguments(command: str) -> str:
 
 @lru_cache(maxsize=256)  # a monitor runs the same command all day
 def private_arguments(command: str) -> tuple[Span, ...]:
-    """Return where a command has arguments that may be private; neighbours are one span."""
+    """Return the spans of possibly private arguments; adjacent arguments form one span."""
     begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
     path, _, arguments = command[begin:].partition(" ")
     program, first = path.rpartition("/")[2], begin + len(path) + 1
@@ -94,7 +94,7 @@ def _is_known(program: str) -> bool:
 
 
 def _all_but_actions(command: str, first: int) -> Iterator[Span]:
-    """Yield all from `first` on except paths, the names of options, and actions with what they act on."""
+    """Yield the spans from offset `first` on, except paths, option names, and actions with their targets."""
     words = list(_WORD.finditer(command, first))
     kept = _kept_lengths([word[0] for word in words])
     begin = end = 0

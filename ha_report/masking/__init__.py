@@ -1,1 +1,1 @@
-"""Takes secrets, paths of this machine and, on request, names out of the data that an output is written from."""
+"""Removes secrets, local paths and, on request, names from the data that outputs are rendered from."""

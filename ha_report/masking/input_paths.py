@@ -1,4 +1,4 @@
-"""Names the sources in an output without the folders of this machine, which hold names of users and customers."""
+"""Shortens the paths of sources in outputs, since local directories may be named after users and customers."""
 
 import os
 import re
@@ -10,7 +10,7 @@ PIPES = ("/dev/fd/", "/dev/stdin")
 
 
 def short_names(sources: Collection[str]) -> dict[str, str]:
-    """Return for each source outside the current folder its last part, and as many folders as tell it from the others."""
+    """Map each source outside the current directory to its shortest unique path suffix."""
     parts = {source: _parts(source) for source in sources}
     endings = Counter(names[start:] for names in set(parts.values()) for start in range(len(names)))
     short = {}
@@ -22,7 +22,7 @@ def short_names(sources: Collection[str]) -> dict[str, str]:
 
 
 def _leads_out(source: str) -> bool:
-    """Return whether a path names folders outside the current one; that of a pipe, such as /dev/fd/63, names nobody."""
+    """Return whether a path is absolute or contains ".."; pipes such as /dev/fd/63 do not count."""
     return (source.startswith("/") and not source.startswith(PIPES)) or ".." in PurePath(source).parts
 
 
@@ -31,7 +31,7 @@ def _parts(source: str) -> tuple[str, ...]:
 
 
 def shortener(names: Mapping[str, str]) -> Callable[[str], str]:
-    """Return a function that replaces each of the paths in `names` in a text, where it is no part of a longer path."""
+    """Return a function that replaces the paths in `names` in a text, except inside longer paths."""
     if not names:
         return str
     paths = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))

@@ -1,4 +1,4 @@
-"""Learns the hosts, users and networks of an incident, and gives them pseudonyms in the texts of an output."""
+"""Collects the hosts, users and networks of an incident, and replaces them with pseudonyms in outputs."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
-ARCHIVE = when_used(r"\.(?:tar|t[bgx]z|zip)\b")  # the files of an archive in a folder have its name for that of a node
+ARCHIVE = when_used(r"\.(?:tar|t[bgx]z|zip)\b")  # the name of a nested archive may have been mistaken for a node name
 
 
 def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[tuple[bytes, bytes]]) -> None:
-    """Note the names of nodes, those in `settings`, and those at the beginning of each file."""
+    """Collect the node names, and the names in `settings`, in parsed facts and at the start of each file."""
     for name in sorted(set(filter(None, _hosts(incident)))):
         pseudonyms.learn_host(encoded(name))
     pseudonyms.resources.update(encoded(resource.id) for resource in incident.resources)
@@ -39,7 +39,7 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
         elif isinstance(file.facts, SystemFacts):
             for account in dict.fromkeys(filter(None, _accounts(file.facts))):
                 pseudonyms.learn_account(encoded(account))
-            configured = [line.text for each in file.facts.config_files for line in each.lines]
+            configured = [line.text for config in file.facts.config_files for line in config.lines]
             configured += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
             pseudonyms.learn_configuration(encoded("\n".join(configured)))
 
@@ -72,7 +72,7 @@ def _hosts(incident: Incident) -> Iterator[str | None]:
 
 
 def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
-    """Return the texts with pseudonyms, also for the names that only they have."""
+    """Replace names with pseudonyms, including names that occur only in these texts."""
     joined = {place: BETWEEN.join(texts[place]) for place in texts if texts[place] and place is not TextKind.VERSION}
     for text in joined.values():
         pseudonyms.learn_anywhere(text)

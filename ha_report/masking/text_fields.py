@@ -21,7 +21,7 @@ T = TypeVar("T")
 
 
 class TextKind(Enum):
-    """What a text is, as far as its field tells."""
+    """The role of a text, derived from the name of its field."""
 
     LINE = "a whole line of a file"
     QUOTE = "a message or a value from a file"
@@ -38,7 +38,7 @@ PLACES = {
     **dict.fromkeys(("source", "sources"), TextKind.SOURCE),
     **dict.fromkeys(("version", "versions"), TextKind.VERSION),
 }
-VALUES = ("value", "before", "after")  # fields that the field `name` of their row describes
+VALUES = ("value", "before", "after")  # fields that hold the value belonging to their record's `name`
 OUR_PACKAGES = ("ha_report.", "parsers.", "reports.", "collectors.")
 
 Texts = dict[TextKind, list[bytes]]
@@ -46,46 +46,46 @@ Replacements = Mapping[TextKind, Mapping[str, str]]
 
 
 class Walk:
-    """One pass over data: it notes all texts, and replaces those that it is given."""
+    """One traversal of nested data, which collects all texts and applies the given replacements."""
 
     def __init__(self, texts: Replacements | None = None, values: Mapping[tuple[str, str], str] | None = None) -> None:
-        """`values` replaces a value only next to its name."""
+        """`values` maps (name, value) to a replacement that applies only in records with that name."""
         self.texts: dict[TextKind, dict[str, None]] = defaultdict(dict)  # in the order in which they were met
         self.lines: set[Evidence] = set()
         self.named: set[tuple[str, str]] = set()  # name and value
         self._new_texts, self._new_values = texts or {}, values or {}
-        self._made: dict[int, Any] = {}  # new rows, by the identity of the original
+        self._replaced_rows: dict[int, Any] = {}  # new rows, by the identity of the original
         self._originals: list[Any] = []  # kept alive, so that no other row gets that identity
 
     def over(self, data: T) -> T:
-        """Return `data` with the replacements; what has none stays the same object, and a shared row stays shared."""
+        """Return `data` with the replacements; unchanged objects keep their identity, and shared rows stay shared."""
         result: T = self._column([data], TextKind.OTHER)[0]
         return result
 
     def _column(self, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
-        """Return `values` themselves if nothing in them is replaced."""
+        """Process a column of values; return the same sequence object if nothing is replaced."""
         kinds = dict.fromkeys(map(type, values))
         if len(kinds) == 1:
-            return self._of_kind(type(values[0]), values, place)
+            return self._column_of_type(type(values[0]), values, place)
         if kinds.keys() == {str, NoneType}:
-            return self._plain(values, place)
+            return self._plain_strings(values, place)
         result = values
         for kind in filter(_may_hold_text, kinds):
             old = [value for value in values if type(value) is kind]
-            if (new := self._of_kind(kind, old, place)) is not old:
-                made = iter(new)
-                result = [next(made) if type(was) is kind else now for was, now in zip(values, result, strict=True)]
+            if (new := self._column_of_type(kind, old, place)) is not old:
+                rebuilt = iter(new)
+                result = [next(rebuilt) if type(was) is kind else now for was, now in zip(values, result, strict=True)]
         return result
 
-    def _of_kind(self, kind: type, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _column_of_type(self, kind: type, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
         if kind is str:
-            return self._plain(values, place)
+            return self._plain_strings(values, place)
         if not _may_hold_text(kind):
             return values
         if kind is Phrase and self._column(words := words_in(values), TextKind.OTHER) is words:
             return values
         if issubclass(kind, str):
-            return _unless_same(values, [self._special(value, place) for value in values])
+            return _unless_same(values, [self._str_subclass(value, place) for value in values])
         if hasattr(kind, "_fields") or is_dataclass(kind):
             return self._rows(kind, values)
         if issubclass(kind, Mapping):
@@ -94,7 +94,7 @@ class Walk:
             return self._collections(kind, values, place)
         raise TypeError(f"{kind.__qualname__} is no plain data, so its texts cannot be masked")
 
-    def _plain(self, texts: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _plain_strings(self, texts: Sequence[Any], place: TextKind) -> Sequence[Any]:
         """Note and replace texts; some may be None."""
         if place is TextKind.KEYWORD:
             return texts
@@ -106,19 +106,19 @@ class Walk:
             return texts
         return [*map(new.get, texts, texts)]
 
-    def _special(self, text: str, place: TextKind) -> str:
-        """Return a phrase with its words replaced, or another kind of text, such as a command, with its attributes."""
+    def _str_subclass(self, text: str, place: TextKind) -> str:
+        """Process a subclass of str: the arguments of a Phrase, or the text and attributes of, say, a command."""
         if isinstance(text, Phrase):
             return with_words(text, self._word)
         names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
-        new = [self._plain(old[:1], place)[0], *map(self._field_of_one, names, old[1:])]
+        new = [self._plain_strings(old[:1], place)[0], *map(self._single_field, names, old[1:])]
         if all(map(is_, old, new)):
             return text
-        made = str.__new__(type(text), new[0])
+        rebuilt = str.__new__(type(text), new[0])
         for name, value in zip(names, new[1:], strict=True):
-            setattr(made, name, value)
-        return made
+            setattr(rebuilt, name, value)
+        return rebuilt
 
     def _word(self, word: str) -> str:
         if type(word) is not str:
@@ -126,16 +126,16 @@ class Walk:
         self.texts[TextKind.OTHER][word] = None
         return self._new_texts.get(TextKind.OTHER, {}).get(word, word)
 
-    def _field_of_one(self, name: str, value: Any) -> Any:
+    def _single_field(self, name: str, value: Any) -> Any:
         return self._field(name, [value])[0]
 
     def _field(self, name: str, values: Sequence[Any]) -> Sequence[Any]:
         return self._column(values, PLACES.get(name, TextKind.OTHER))
 
     def _rows(self, kind: Any, rows: Sequence[Any]) -> Sequence[Any]:
-        """Return the rows; one that occurs several times gets one replacement, as pages refer to findings by identity."""
-        if all(map(self._made.__contains__, map(id, rows))):
-            return [*map(self._made.__getitem__, map(id, rows))]
+        """Process records; a repeated record gets one shared replacement, since pages refer to findings by identity."""
+        if all(map(self._replaced_rows.__contains__, map(id, rows))):
+            return [*map(self._replaced_rows.__getitem__, map(id, rows))]
         old = _columns_of(kind, rows)
         new = self._columns(kind, rows, old)
         changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
@@ -144,15 +144,15 @@ class Walk:
         flags = [*map(any, zip(*changed, strict=True))]
         originals, values = [*compress(rows, flags)], compress(zip(*new.values(), strict=True), flags)
         if issubclass(kind, tuple):
-            made: Iterable[Any] = map(partial(tuple.__new__, kind), values)
+            rebuilt: Iterable[Any] = map(partial(tuple.__new__, kind), values)
         else:
-            made = (
+            rebuilt = (
                 replace(row, **dict(zip(new, now, strict=True))) for row, now in zip(originals, values, strict=True)
             )
         self._originals += originals
-        for row, replacement in zip(originals, made, strict=True):
-            self._made.setdefault(id(row), replacement)
-        return [*map(self._made.get, map(id, rows), rows)]
+        for row, replacement in zip(originals, rebuilt, strict=True):
+            self._replaced_rows.setdefault(id(row), replacement)
+        return [*map(self._replaced_rows.get, map(id, rows), rows)]
 
     def _columns(self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]) -> dict[str, Sequence[Any]]:
         if kind is Evidence:
@@ -188,7 +188,7 @@ class Walk:
 
 
 def encoded(text: str) -> bytes:
-    """Return a text in UTF-8, whatever it holds: the patterns of secrets and names search bytes."""
+    """Encode a text as UTF-8, including lone surrogates; the redaction patterns work on bytes."""
     return text.encode("utf-8", "surrogatepass")
 
 
@@ -203,7 +203,7 @@ def _unless_same(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:
 
 
 def _may_hold_text(kind: type) -> bool:
-    """Return whether values of a type are looked into; numbers, times and other people's objects are not."""
+    """Return whether values of a type are traversed; numbers, times and third-party objects are not."""
     if issubclass(kind, (Enum, TimeWord)):
         return False
     return issubclass(kind, (str, tuple, list, set, frozenset, Mapping)) or kind.__module__.startswith(OUR_PACKAGES)

@@ -121,7 +121,7 @@ class ConfigurationBuilder:
         self.undecoded: list[Source] = []
 
     def source(self, line: int) -> Source:
-        """Return a place in the file."""
+        """Return the source location of a line in this file."""
         return Source(self.file, line)
 
     def add(self, draft: ResourceDraft) -> ResourceDraft:

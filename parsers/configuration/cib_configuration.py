@@ -40,18 +40,18 @@ def read(root: XmlElement, file: str) -> Configuration:
 
 
 def take(element: XmlElement, document: CibDocument) -> None:
-    """Read an element of the configuration and its descendants, if its kind is kept."""
+    """Read a configuration element and its descendants; unsupported elements are ignored."""
     if element.tag in _KINDS:
         for resource in element.iter(*_KINDS):
-            _take_resource(resource, document)
+            _read_resource(resource, document)
     elif reader := _READERS.get(element.tag):
         reader(element, document)
 
 
-def _settings(holder: XmlElement, tag: str, document: CibDocument) -> Settings:
-    """Return the settings in the sets `tag` of an element."""
+def _settings(parent: XmlElement, tag: str, document: CibDocument) -> Settings:
+    """Return the settings in an element's attribute sets named `tag`."""
     settings = Settings()
-    for child in holder.findall(tag):
+    for child in parent.findall(tag):
         _add_set(document.resolve(child), settings, document)
     return settings
 
@@ -65,7 +65,7 @@ def _add_set(element: XmlElement, settings: Settings, document: CibDocument) -> 
             settings.add(name, value, document.source(pair), ruled=ruled)
 
 
-def _take_resource(element: XmlElement, document: CibDocument) -> None:
+def _read_resource(element: XmlElement, document: CibDocument) -> None:
     name = element.get("id")
     if not name:
         return
@@ -92,8 +92,8 @@ def _add_attributes(element: XmlElement, settings: Settings, document: CibDocume
 
 
 def _add_operations(element: XmlElement, draft: ResourceDraft, document: CibDocument) -> None:
-    for holder in element.findall("operations"):
-        for entry in document.resolve(holder).findall("op"):
+    for parent in element.findall("operations"):
+        for entry in document.resolve(parent).findall("op"):
             attributes = {
                 name.replace("_", "-"): value for name, value in entry.attrib.items() if name != "description"
             }
@@ -102,20 +102,20 @@ def _add_operations(element: XmlElement, draft: ResourceDraft, document: CibDocu
             draft.operations.append(operation(entry.get("name") or "", attributes, document.source(entry)))
 
 
-def _take_properties(element: XmlElement, document: CibDocument) -> None:
+def _read_properties(element: XmlElement, document: CibDocument) -> None:
     settings = Settings()
     _add_set(document.resolve(element), settings, document)
     document.builder.property_sets.append((element.get("id") or "", settings))
 
 
-def _take_defaults(element: XmlElement, document: CibDocument) -> None:
+def _read_defaults(element: XmlElement, document: CibDocument) -> None:
     builder = document.builder
     settings = builder.rsc_defaults if element.tag == "rsc_defaults" else builder.op_defaults
     for child in element.findall("meta_attributes"):
         _add_set(document.resolve(child), settings, document)
 
 
-def _take_node(element: XmlElement, document: CibDocument) -> None:
+def _read_node(element: XmlElement, document: CibDocument) -> None:
     name = element.get("uname") or element.get("id")
     if name:
         document.builder.nodes[name] = _settings(element, "instance_attributes", document).values
@@ -126,8 +126,8 @@ _READERS: dict[str, Callable[[XmlElement, CibDocument], None]] = {
     "rsc_colocation": take_colocation,
     "rsc_order": take_order,
     "rsc_ticket": take_ticket,
-    "cluster_property_set": _take_properties,
-    "rsc_defaults": _take_defaults,
-    "op_defaults": _take_defaults,
-    "node": _take_node,
+    "cluster_property_set": _read_properties,
+    "rsc_defaults": _read_defaults,
+    "op_defaults": _read_defaults,
+    "node": _read_node,
 }

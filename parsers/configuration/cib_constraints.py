@@ -33,12 +33,12 @@ def _subject(element: XmlElement) -> list[str]:
 
 
 def _only_node(rules: list[XmlElement]) -> str | None:
-    """Return the node of a single rule that is true only there; None for other rules."""
+    """Return the node if the only rule is `#uname eq NODE`; otherwise None."""
     if len(rules) != 1 or len(rules[0].children) != 1:
         return None
     expression = rules[0].children[0]
-    is_of_name = expression.get("attribute") == "#uname" and expression.get("operation") == "eq"
-    return expression.get("value") if is_of_name else None
+    tests_uname = expression.get("attribute") == "#uname" and expression.get("operation") == "eq"
+    return expression.get("value") if tests_uname else None
 
 
 def _rule(rule: XmlElement) -> str:

@@ -1,4 +1,4 @@
-"""Reads values, references and places of elements in a CIB, for the readers of its sections."""
+"""Resolves the references, source locations and agents of CIB elements."""
 
 from ha_report.incident.cluster_config import cib_tree
 from ha_report.incident.model.core import Source
@@ -7,7 +7,7 @@ from parsers.text.xml_tree import XmlElement
 
 
 class CibDocument:
-    """A document whose configuration is read: where its elements stand, and what they refer to."""
+    """A CIB that is being read; resolves source locations and id-refs."""
 
     def __init__(self, builder: ConfigurationBuilder, root: XmlElement, lines_before: int = 0) -> None:
         self.builder = builder
@@ -15,7 +15,7 @@ class CibDocument:
         self.lines_before = lines_before  # lines of the file above the document
 
     def source(self, element: XmlElement) -> Source:
-        """Return the place of an element."""
+        """Return the file and line of an element."""
         return self.builder.source(element.line + self.lines_before)
 
     def resolve(self, element: XmlElement) -> XmlElement:

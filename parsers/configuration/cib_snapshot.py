@@ -1,4 +1,4 @@
-"""Makes a status of a CIB: what crm_mon would show for the same file.
+"""Derives a status from a CIB: what crm_mon would show for the same file.
 
 `ha_report.placement` works out the state of nodes and resources as Pacemaker's scheduler does, for the report and for
 `why` alike.  parsers.configuration.cib_configuration reads the configuration of the same document.
@@ -105,9 +105,9 @@ def _tickets(root: XmlElement, file: str) -> Iterator[TicketState]:
 
 
 def _only_of(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
-    """Return the snapshot of a CIB that has the state of only some nodes: what does not run on them may run elsewhere.
+    """Restrict a snapshot to the nodes whose state the CIB has; resources not running there get an unknown state.
 
-    Pacemaker writes a CIB to the disk without any.  A running cluster has a `node_state` at least for the node that was asked.
+    The CIB on disk has no node states.  A live CIB has a `node_state` at least for the queried node.
     """
     running = {state.id for state in snapshot.resources if state.node and state.node in nodes}
     resources = (
@@ -151,7 +151,7 @@ def _is_dc(node: Node) -> bool:
 
 
 def _is_listed(node: Node) -> bool:
-    """Say whether crm_mon lists a node: a guest exists only while the resource runs that contains it."""
+    """Return whether crm_mon lists a node; a guest node is listed only while it is online."""
     return node.online or not node.is_guest
 
 
@@ -179,12 +179,12 @@ def _states(resource: Resource) -> Iterator[ResourceState]:
     """Yield a state for each node on which a primitive is active, or one for a primitive that is stopped."""
     if resource.removed and not resource.active_on:
         return
-    holder = resource.outermost if resource.is_bundled else resource.parent
+    container = resource.outermost if resource.is_bundled else resource.parent
     state = ResourceState(
         id=_name(resource),
         agent=agent_of(resource.element),
         role=_role(resource),
-        parent=None if holder is None else holder.element.attrib["id"],
+        parent=None if container is None else container.element.attrib["id"],
         managed=resource.managed,
         failed=resource.failed,
         blocked=resource.blocked,

@@ -1,4 +1,4 @@
-"""Reads the elements of a CIB from a file of its own or from the middle of another text, and completes a part of one."""
+"""Parses a CIB, standalone or embedded in other text, and completes partial CIBs."""
 
 from pathlib import Path
 
@@ -19,7 +19,7 @@ _RENAMED = {
 def read(path: Path) -> Element | None:
     """Return the root of the first CIB in a file; None if there is none, or the file can no longer be read.
 
-    A CIB that is cut is none: any constraint or node in its missing part can reverse a decision of the scheduler.
+    A truncated CIB also gives None: any missing constraint or node could reverse a scheduler decision.
     """
     try:
         with opened(path) as stream:
@@ -27,7 +27,7 @@ def read(path: Path) -> Element | None:
     except DAMAGE:
         return None
     begin = data.find(b"<cib ")
-    if begin >= 0:  # lines before it are kept empty, so that elements know their line in the file
+    if begin >= 0:  # pad with empty lines to keep the line numbers
         end = data.find(_END, begin)
         data = b"\n" * data.count(b"\n", 0, begin) + data[begin : end + len(_END) if end >= 0 else None]
     root = xml_tree.parse(data).root
@@ -35,7 +35,7 @@ def read(path: Path) -> Element | None:
 
 
 def is_cut_off(root: xml_tree.XmlElement) -> bool:
-    """Say whether a CIB ends before its last section does."""
+    """Return whether a CIB ends before its last section does."""
     return (root.find("status") or root).is_cut_off
 
 

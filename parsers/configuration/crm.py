@@ -40,7 +40,7 @@ _CONTAINERS = ("docker", "podman", "rkt")
 
 
 class _CrmDocument(ConfigurationBuilder):
-    """The configuration under construction, and the settings to which statements refer, also before they are defined."""
+    """A configuration builder with an index of referenced settings, which allows forward references."""
 
     def __init__(self, file: str) -> None:
         super().__init__(FORMAT, file)
@@ -90,25 +90,25 @@ def _take(statement: CrmStatement, document: _CrmDocument) -> bool:
     """Read a statement; return whether it is valid."""
     words, keyword = statement.words, statement.keyword
     if keyword == "xml":
-        return _take_xml(statement, document)
+        return _read_xml(statement, document)
     if keyword in NOT_KEPT or not words:
         return keyword in NOT_KEPT
     if keyword in RESOURCES:
-        return _take_resource(statement, document)
+        return _read_resource(statement, document)
     if keyword == "node":
-        return _take_node(words, document)
+        return _read_node(words, document)
     if keyword in CONSTRAINTS:
         found = constraint(statement, words, document.source(statement.line))
         document.constraints.append(found)
         return bool(found.resources or found.score)
     if keyword == "property":
-        _take_properties(words, document)
+        _read_properties(words, document)
     else:
         _add_pairs(document.rsc_defaults if keyword == "rsc_defaults" else document.op_defaults, words, document)
     return True
 
 
-def _take_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
+def _read_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
     """Read an XML element; empty lines replace those before it, so that its line numbers are those of the file."""
     text, last_line = "", statement.line
     for line, piece in statement.pieces:
@@ -121,7 +121,7 @@ def _take_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
     return True
 
 
-def _take_resource(statement: CrmStatement, document: _CrmDocument) -> bool:
+def _read_resource(statement: CrmStatement, document: _CrmDocument) -> bool:
     """Read a primitive, template, group, clone or bundle."""
     parts = sections(statement.words)
     head = [word for word in parts[0].words if word.pair is None]
@@ -216,7 +216,7 @@ def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, 
     settings.add(name, pair[1], document.source(word.line), ruled=ruled)
 
 
-def _take_properties(words: Sequence[Word], document: _CrmDocument) -> None:
+def _read_properties(words: Sequence[Word], document: _CrmDocument) -> None:
     """Read a set of cluster properties, named `id:` or `$id="id"`."""
     first = words[0].text
     name = first[:-1] if first.endswith(":") else _id(words) or MOST_IMPORTANT_SET
@@ -225,7 +225,7 @@ def _take_properties(words: Sequence[Word], document: _CrmDocument) -> None:
     document.property_sets.append((name, settings))
 
 
-def _take_node(words: Sequence[Word], document: _CrmDocument) -> bool:
+def _read_node(words: Sequence[Word], document: _CrmDocument) -> bool:
     """Read `node 1: node01`, `node $id="uuid" node01` or `node node01:ping`, with its attributes."""
     parts = sections(words)
     head = [word.text for word in parts[0].words if word.pair is None and not word.text.endswith(":")]

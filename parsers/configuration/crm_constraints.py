@@ -92,7 +92,7 @@ def _rule(words: Sequence[Word]) -> _Rule:
 
 
 def _only_node(rules: Sequence[_Rule]) -> str | None:
-    """Return the node of a single rule that is true only there; None for other rules."""
+    """Return the node if the only rule is `#uname eq NODE`; otherwise None."""
     match [rule.expression for rule in rules]:
         case [["#uname", "eq", node]]:
             return node

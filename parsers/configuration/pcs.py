@@ -44,12 +44,14 @@ _CHATTER = when_used(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
 
 @dataclass
 class _PcsReader:
-    """The configuration under construction, and the headings above the present line."""
+    """The parser's state: the configuration so far, and the headings above the current line."""
 
     builder: ConfigurationBuilder
     section: str | None = None  # None: no line of pcs yet
     constraints: ConstraintSection | None = None
-    holders: list[tuple[int, ResourceDraft]] = field(default_factory=list)  # indentation and resource, outermost first
+    open_resources: list[tuple[int, ResourceDraft]] = field(
+        default_factory=list
+    )  # indentation and resource, outermost first
     block: str = ""  # heading inside a resource, such as "Operations"
     settings: Settings | None = None  # to which this section's lines are added
     open_set: OpenSet | None = None
@@ -72,19 +74,19 @@ def _take(line: PcsLine, reader: _PcsReader) -> bool:
         return True
     if reader.constraints is not None:
         return reader.constraints.take(line)
-    if reader.section in (None, "resources") and _take_resource(line, reader):
+    if reader.section in (None, "resources") and _read_resource(line, reader):
         reader.section = "resources"
         return True
     match reader.section:
         case "resources":
             return _take_inside(line, reader)
         case "defaults" | "properties":
-            return _take_setting(line, reader)
+            return _read_setting(line, reader)
         case "nodes":
             reader.builder.nodes |= {name: {} for name in line.text.split() if name not in reader.builder.nodes}
             return True
         case "attributes":
-            return _take_attributes(line, reader)
+            return _read_attributes(line, reader)
         case _:
             return reader.section == "not kept"
 
@@ -124,7 +126,7 @@ def _leave_section(reader: _PcsReader) -> None:
     if reader.constraints is not None:
         reader.builder.constraints += reader.constraints.close()
     reader.constraints, reader.settings, reader.section = None, None, None
-    reader.holders.clear()
+    reader.open_resources.clear()
 
 
 def _leave_block(reader: _PcsReader) -> None:
@@ -135,51 +137,51 @@ def _leave_block(reader: _PcsReader) -> None:
 
 
 def _leave_operation(reader: _PcsReader) -> None:
-    if reader.operation is not None and reader.holders:
+    if reader.operation is not None and reader.open_resources:
         line, name, settings = reader.operation
-        reader.holders[-1][1].operations.append(operation(name, settings, reader.builder.source(line.number)))
+        reader.open_resources[-1][1].operations.append(operation(name, settings, reader.builder.source(line.number)))
     reader.operation = None
 
 
-def _take_resource(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_resource(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the first line of a resource."""
     found = _RESOURCE.fullmatch(line.text)
     if found is None:
         return False
     _leave_block(reader)
-    while reader.holders and reader.holders[-1][0] >= line.indent:
-        reader.holders.pop()
+    while reader.open_resources and reader.open_resources[-1][0] >= line.indent:
+        reader.open_resources.pop()
     draft = reader.builder.add(ResourceDraft(found["id"], _KINDS[found["kind"]], reader.builder.source(line.number)))
     draft.agent = agent_of(found["more"] or "")
-    if reader.holders:
-        reader.holders[-1][1].children.append(draft.id)
-    reader.holders.append((line.indent, draft))
+    if reader.open_resources:
+        reader.open_resources[-1][1].children.append(draft.id)
+    reader.open_resources.append((line.indent, draft))
     return True
 
 
 def _take_inside(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a line about the resource above it."""
-    if not reader.holders:
+    if not reader.open_resources:
         return False
-    while len(reader.holders) > 1 and line.indent <= reader.holders[-1][0]:
-        reader.holders.pop()
+    while len(reader.open_resources) > 1 and line.indent <= reader.open_resources[-1][0]:
+        reader.open_resources.pop()
     found = _BLOCK.fullmatch(line.text)
     if found is not None and (reader.open_set is None or found["name"][:6] != "Secret"):
         _leave_block(reader)
         reader.block = found["name"]
-        return _take_block(line, found["rest"] or "", reader)
+        return _read_block(line, found["rest"] or "", reader)
     if reader.block == "Operations":
-        return _take_operation(line, reader)
+        return _read_operation(line, reader)
     if reader.open_set is not None:
-        return _take_setting(line, reader)
+        return _read_setting(line, reader)
     return reader.block != ""
 
 
-def _take_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
+def _read_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
     """Read the heading of a part of a resource, and the text after it."""
-    draft = reader.holders[-1][1]
+    draft = reader.open_resources[-1][1]
     if reader.block == "Operations":
-        return not rest or _take_operation(line._replace(text=rest), reader)
+        return not rest or _read_operation(line._replace(text=rest), reader)
     if reader.block in ("Attributes", "Docker", "Podman", "Rkt", "Network"):
         reader.open_set = OpenSet(draft.parameters, line.indent)
     elif reader.block in ("Meta Attrs", "Meta Attributes"):
@@ -190,7 +192,7 @@ def _take_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
     return True
 
 
-def _take_operation(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_operation(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `monitor interval=10s (id)`, or `monitor: id` with its settings on the lines below."""
     if found := _LATER_OPERATION.fullmatch(line.text):
         _leave_operation(reader)
@@ -202,11 +204,13 @@ def _take_operation(line: PcsLine, reader: _PcsReader) -> bool:
     found = _OLDER_OPERATION.fullmatch(line.text)
     if found is not None:
         settings = dict(pairs(found["settings"]))
-        reader.holders[-1][1].operations.append(operation(found["name"], settings, reader.builder.source(line.number)))
+        reader.open_resources[-1][1].operations.append(
+            operation(found["name"], settings, reader.builder.source(line.number))
+        )
     return found is not None
 
 
-def _take_setting(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_setting(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a setting of the open set, or a line about the set itself."""
     if reader.open_set is None:
         return False
@@ -231,7 +235,7 @@ def _older_pair(text: str) -> tuple[str, str] | None:
     return (found["name"], found["value"]) if found else None
 
 
-def _take_attributes(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_attributes(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `node01: standby=on`."""
     name, _, rest = line.text.partition(":")
     reader.builder.nodes.setdefault(name, {}).update(pairs(rest))

@@ -1,4 +1,4 @@
-"""Reads the constraints that pcs prints, in the wording until 0.11.2 and in the later one.
+"""Reads the constraints that pcs prints, in both the old format (up to 0.11.2) and the new one.
 
     Resource: r_ip
       Enabled on: node01 (score:100) (id:l_ip)              0.9; from 0.10 on the node has a line of its own
@@ -47,7 +47,7 @@ class _Draft:
     resources: list[str] = field(default_factory=list)
     words: list[str] = field(default_factory=list)
     expressions: list[str] = field(default_factory=list)
-    in_part: bool = False  # the present line is about a set or the lifetime of the constraint, not about all of it
+    in_part: bool = False  # the current line is about a set or the lifetime of the constraint, not about all of it
 
     def build(self, kind: str) -> Constraint:
         """Return the constraint; its node may follow from a rule that compares only the name."""
@@ -78,9 +78,9 @@ class ConstraintSection:
     def take(self, line: PcsLine) -> bool:
         """Read a line; return whether it is known."""
         if self._draft is not None and line.indent > self._draft.line.indent:
-            return self._take_detail(self._draft, line)
+            return self._read_detail(self._draft, line)
         self._finish()
-        if self.kind == "location" and self._take_older_location(line):
+        if self.kind == "location" and self._read_older_location(line):
             return True
         return line.text in _OPENERS or self._begin(line)
 
@@ -96,7 +96,7 @@ class ConstraintSection:
         self._draft = _Draft(line, source, notes.get("id"), score, resources=resources, words=[*words, line.text])
         return self._draft
 
-    def _take_older_location(self, line: PcsLine) -> bool:
+    def _read_older_location(self, line: PcsLine) -> bool:
         """Read a line of a location constraint in the older wording."""
         if found := _SUBJECT.fullmatch(line.text):
             self._subject = line
@@ -124,7 +124,7 @@ class ConstraintSection:
         elif line.text.startswith("set "):
             self._begin_sets(line)
         elif "resource '" in line.text or "resource pattern '" in line.text:
-            self._begin_later(line)
+            self._begin_new_format(line)
         elif self.kind in _PLAIN and (found := _PLAIN[self.kind].match(line.text)):
             self._open(line, [name for name in found.groups() if name])
         else:
@@ -140,7 +140,7 @@ class ConstraintSection:
             if name in _SCORED:
                 draft.score = full_score(value)
 
-    def _begin_later(self, line: PcsLine) -> None:
+    def _begin_new_format(self, line: PcsLine) -> None:
         """Read a constraint in the later wording."""
         found = _PREFERS.search(line.text)
         quoted = _QUOTED.findall(line.text[: found.start()] if found else line.text)
@@ -150,7 +150,7 @@ class ConstraintSection:
             draft.node = found["node"]
             draft.score = full_score(("-" if found["verb"] == "avoids" else "") + found["score"])
 
-    def _take_detail(self, draft: _Draft, line: PcsLine) -> bool:
+    def _read_detail(self, draft: _Draft, line: PcsLine) -> bool:
         """Read a line below the first line of a constraint."""
         draft.words.append(line.text)
         if line.text.startswith(("Resource Set:", "Lifetime:")):

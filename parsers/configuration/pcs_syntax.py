@@ -68,7 +68,7 @@ def _is_rest(line: PcsLine, before: PcsLine) -> bool:
 
 
 def agent_of(text: str) -> str | None:
-    """Return the agent in `class=ocf provider=heartbeat type=IPaddr2`; a description may stand between these words."""
+    """Return the agent in `class=ocf provider=heartbeat type=IPaddr2`; a description may appear between these words."""
     if not text.startswith("class="):
         return None
     first, *others = text.split()

@@ -1,8 +1,8 @@
-"""Finds the anchors of all messages in a block of a log.
+"""Searches a log block for anchors: the literal strings that known messages must contain.
 
-Hyperscan (Vectorscan) finds all of them in one pass, whatever their number; ahocorasick_rs takes four times as long, but
-is ready sooner.  The standard library would take 200 times as long, so it searches only lines of a new shape.  All give
-the same candidate lines.
+Hyperscan (Vectorscan) finds any number of them in one pass; ahocorasick_rs takes four times as long, but starts faster.
+The standard library would take 200 times as long, so that fallback caches its results by line shape (the line without
+digits).  All three find the same candidate lines.
 """
 
 from collections.abc import Callable
@@ -20,21 +20,21 @@ except ImportError:  # it is in the extra `fast`, as distributions do not packag
 
 _LITTLE = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
 _DIGITS = b"0123456789"
-_MOST_SHAPES, _LONGEST_SHAPE = 50_000, 500  # that are remembered, and the bytes of one
+_MOST_SHAPES, _LONGEST_SHAPE = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
 Finder = Callable[[Buffer], Hits]
 
 
 def finder(anchors: list[bytes]) -> Finder:
-    """Return a function that finds `anchors` in the fastest available way; it names them by their index."""
-    for_much = cache(lambda: _for_much(anchors))
+    """Return the fastest available search function for `anchors`; its hits refer to anchors by index."""
+    large_input_finder = cache(lambda: _for_much(anchors))
     if ahocorasick_rs is None:
-        return for_much()
-    for_little, searched = by_automaton(anchors, is_small=True), 0
+        return large_input_finder()
+    small_input_finder, searched = by_automaton(anchors, is_small=True), 0
 
     def find(block: Buffer) -> Hits:
         nonlocal searched
         searched += len(block)
-        return (for_little if searched <= _LITTLE else for_much())(block)
+        return (small_input_finder if searched <= _LITTLE else large_input_finder())(block)
 
     return find
 
@@ -42,7 +42,7 @@ def finder(anchors: list[bytes]) -> Finder:
 def _for_much(anchors: list[bytes]) -> Finder:
     try:
         return in_one_pass(anchors)
-    except ImportError:  # hyperscan is in the extra `fast`, and has no wheel for every machine
+    except ImportError:  # hyperscan is in the extra `fast`, and has no wheel forevery machine
         return by_shape(anchors) if ahocorasick_rs is None else by_automaton(anchors)
 
 
@@ -85,14 +85,14 @@ def by_shape(anchors: list[bytes]) -> Finder:
 
     Most lines of a log differ from an earlier one only in their numbers.
     """
-    of_anchors = [anchor.translate(None, _DIGITS) for anchor in anchors]
-    has_number = not all(of_anchors)  # a site's own anchor may be one
-    search = literal_search.literal_finder([*filter(None, of_anchors)])
+    anchor_shapes = [anchor.translate(None, _DIGITS) for anchor in anchors]
+    has_number = not all(anchor_shapes)  # a site's anchor may consist only of digits
+    search = literal_search.literal_finder([*filter(None, anchor_shapes)])
     known: dict[bytes, tuple[int, ...]] = {}
 
     def possible_in(shape: bytes) -> tuple[int, ...]:
         may_have_one = has_number or any(search(shape))
-        possible = tuple(number for number, part in enumerate(of_anchors) if part in shape) if may_have_one else ()
+        possible = tuple(number for number, part in enumerate(anchor_shapes) if part in shape) if may_have_one else ()
         if len(known) >= _MOST_SHAPES:
             known.clear()
         if len(shape) <= _LONGEST_SHAPE:

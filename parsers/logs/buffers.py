@@ -1,4 +1,4 @@
-"""Counts and finds a byte in any buffer, as `bytes` does; for where stringzilla, which does it three times as fast, is missing."""
+"""Counts and finds a byte in any buffer; the fallback for stringzilla, which is three times as fast."""
 
 import re
 from functools import cache
@@ -12,7 +12,7 @@ def count(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int, end: 
 
 
 def find(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int) -> int:
-    """Return the first place of `byte` from `begin` on; -1 if there is none."""
+    """Return the first offset of `byte` from `begin` on; -1 if there is none."""
     found = _expression(byte).search(buffer, begin)
     return found.start() if found else -1
 
@@ -23,11 +23,11 @@ def _expression(byte: bytes) -> re.Pattern[bytes]:
 
 
 def rfind(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int, end: int) -> int:
-    """Return the last place of `byte` from `begin` to `end`; -1 if there is none."""
+    """Return the last offset of `byte` between `begin` and `end`; -1 if there is none."""
     while end > begin:
         start = max(end - _STEP, begin)
-        place = bytes(buffer[start:end]).rfind(byte)
-        if place >= 0:
-            return start + place
+        offset = bytes(buffer[start:end]).rfind(byte)
+        if offset >= 0:
+            return start + offset
         end = start
     return -1

@@ -1,7 +1,7 @@
 """Reads the times of log lines, which often lack the year and nearly always the zone.
 
-While a file is read, its times are `naive`: microseconds since 1970, as if the wall clock showed UTC.  Times
-without a year count from the year 2000, and New Years between the lines are counted.  When all files are read,
+While a file is read, its times are `naive`: microseconds since 1970, as if the wall clock showed UTC.  Times without a
+year count from the year 2000, and year rollovers between the lines are counted.  When all files are read,
 parsers.dating moves the times to the true year and zone, which other files of the node may show.
 """
 
@@ -21,12 +21,12 @@ QUARTER_S = 900  # zones differ by quarters of an hour
 _FARTHEST_APART_S = 26 * 3600  # from UTC-12 to UTC+14
 HALF_A_YEAR = 6  # months
 _BASE_YEAR = 2000  # a leap year, so that Feb 29 exists until the true year is known
-_SLACK = DAY  # clocks and zones differ: a line may seem to be this much younger than its file
+_SLACK = DAY  # clocks and zones differ, so a line may appear this much newer than its file
 
 
 @lru_cache(maxsize=4096)
 def _day_us(year: int, month: int, day: int) -> int:
-    """Return the first microsecond of a day; of the month's last day when it has fewer."""
+    """Return the first microsecond of a day; `day` is clamped to the length of the month."""
     day = min(day, calendar.monthrange(year, month)[1])
     return calendar.timegm((year, month, day, 0, 0, 0)) * SECOND
 
@@ -39,7 +39,7 @@ class LineTime(NamedTuple):
     dated: bool  # its year is known
 
     def in_year(self, years: int) -> "LineTime":
-        """Return it moved by whole years, unless its year is known."""
+        """Return this time shifted by whole years, unless its year is known."""
         return self if self.dated else self._replace(time_us=add_years(self.time_us, years))
 
 
@@ -54,9 +54,9 @@ class FileClock:
 
     latest_us: int | None = None  # latest time with a year, naive: dates the lines without one
     offsets: list[int] = field(default_factory=list)  # seconds east of UTC, from lines with a zone
-    first_month: int | None = None  # of the lines without a year, and the last
+    first_month: int | None = None  # first and last month of the lines without a year
     last_month: int | None = None
-    new_years: int = 0  # how many New Years have passed since the first line
+    new_years: int = 0  # how many year rollovers have passed since the first line
     _minutes: dict[str, _Minute] = field(default_factory=dict)  # by their text
 
     def read(self, stamp: LogTimestamp) -> LineTime:
@@ -64,7 +64,7 @@ class FileClock:
         return self._moment(stamp.year, self._naive_us(stamp), stamp.offset_s)
 
     def read_text(self, second: str | None, fraction: str | None, offset_s: int | None) -> LineTime | None:
-        """Return the moment of a time's parts (see parsers.logs.line_headers); None without one, or if no clock shows it."""
+        """Parse the time fields of a split log line; None if the time is missing or invalid."""
         if not second or (seconds_us := _SECONDS.get(second[-2:])) is None:
             return None
         minute = self._minutes.get(second[:-2])
@@ -99,7 +99,7 @@ class FileClock:
         return LineTime(time_us - offset_s * SECOND, True, True)
 
     def _base_year(self, month: int) -> int:
-        """Return the year to count a line of this month in, after counting a New Year if one passed."""
+        """Return the provisional year for a line in `month`, counting a year rollover if there was one."""
         if self.last_month is None:
             self.first_month = month
         self.move_to((month, self.new_years + new_years_between(month - (self.last_month or month))))
@@ -107,17 +107,17 @@ class FileClock:
 
     @property
     def position(self) -> tuple[int | None, int]:
-        """The month of the latest line without a year, and the New Years before it."""
+        """The month of the latest line without a year, and the number of year rollovers before it."""
         return self.last_month, self.new_years
 
     def move_to(self, position: tuple[int | None, int]) -> None:
-        """Go on from another line of the file."""
+        """Restore a `position`, to continue from another line of the file."""
         if position[1] != self.new_years:
             self._minutes.clear()  # they belong to another year
         self.last_month, self.new_years = position
 
     def continue_from(self, before: "FileClock") -> int:
-        """Take over what `before` knows from the preceding part of the file; return the years to add to this part."""
+        """Merge the state of the clock of the file's preceding part; return the years to add to this part."""
         new_years = before.new_years
         if before.last_month is not None and self.first_month is not None:
             new_years += new_years_between(self.first_month - before.last_month)
@@ -139,16 +139,16 @@ def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, LineHeader, LineTim
 
 
 def new_years_between(months: int) -> int:
-    """Return how many New Years lie between two lines whose months differ by `months`.
+    """Return how many year rollovers lie between two lines whose months differ by `months`.
 
-    A month that falls by half a year or more means a New Year.  One that rises as much means a step back over
-    it, since the lines of several hosts may be out of order.
+    A month that falls by half a year or more means a year rollover.  One that rises as much means a step back over it,
+    since the lines of several hosts may be out of order.
     """
     return (months <= -HALF_A_YEAR) - (months >= HALF_A_YEAR)
 
 
 def new_years_before(moment: LineTime) -> int:
-    """Return how many New Years lie between the first line of the file and `moment`; 0 where lines have a year."""
+    """Return how many year rollovers lie between the first line of the file and `moment`; 0 where lines have a year."""
     return 0 if moment.dated else instant(moment.time_us).year - _BASE_YEAR
 
 
@@ -165,7 +165,7 @@ def in_nearest_year(naive_us: int, near_us: int) -> int:
 
 
 def zone_difference_s(difference_us: int, lag_s: int) -> int | None:
-    """Return by how much two zones differ, if two clocks differ by that much but for `lag_s`; else None."""
+    """Round a clock difference to a zone offset in seconds; None if it is not within `lag_s` of one."""
     difference_s = round(difference_us / SECOND / QUARTER_S) * QUARTER_S
     is_near = abs(difference_us - difference_s * SECOND) <= lag_s * SECOND
     return difference_s if is_near and abs(difference_s) <= _FARTHEST_APART_S else None
@@ -181,17 +181,17 @@ def years_to_add(last_naive_us: int, collected_us: int) -> int:
 
 
 class CachedZone:
-    """A time zone with a cache: offsets change only at quarters of an hour, so one look-up serves a quarter."""
+    """A time zone that caches its UTC offset per quarter hour, since offsets change only at those boundaries."""
 
     def __init__(self, zone: tzinfo) -> None:
         self._zone = zone
         self._offsets: dict[int, int] = {}
-        self.repeated: dict[int, int] = {}  # microseconds until the second pass, by the quarters of the first in UTC
+        self.repeated: dict[int, int] = {}  # UTC quarter hour -> microseconds until its local time repeats
 
     def to_utc(self, naive_us: int) -> int:
         """Return the instant at which a clock in this zone shows `naive_us`.
 
-        An hour that the end of summer time repeats is taken as the first of the two.
+        An ambiguous time at the end of daylight saving time is taken as its first occurrence.
         """
         quarter = naive_us // (QUARTER_S * SECOND)
         if quarter not in self._offsets:
@@ -204,7 +204,7 @@ class CachedZone:
         return naive_us - self._offsets[quarter] * SECOND
 
     def repeated_after(self, time_us: int) -> int:
-        """Return how much later the clock shows the time of an instant from `to_utc` again; 0 if it does not."""
+        """Return the microseconds until the local time of a `to_utc` result repeats; 0 if it does not."""
         return self.repeated.get(time_us // (QUARTER_S * SECOND), 0)
 
 

@@ -1,6 +1,6 @@
-"""Finds the lines that other collectors caused, which are no events of the incident.
+"""Finds log lines that other collectors caused and that are not part of the incident.
 
-The mark is logged in tools/report.collector.in of Pacemaker; a bundle of 1.1.19 shows the pacemakerd after it.
+tools/report.collector.in of Pacemaker logs a marker; a bundle of 1.1.19 shows a second pacemakerd after it.
 """
 
 from bisect import bisect_left, bisect_right, insort
@@ -19,26 +19,26 @@ from ha_report.incident.tolerances import ONE_GATHERING
 # Commands that print messages of the incident, often without a time.
 _WITH_MESSAGES = when_used(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
 _MARK = "gathering-began"
-# What a pacemakerd logs beside a running one, and where corosync is stopped.
+# Errors of a pacemakerd that is started while another one runs, or while corosync is stopped.
 _NOT_STARTED = when_used(r"is already active|cmap connection setup failed|Cluster Configuration Database")
 
 
 def answers_among(lines: Collection[int], path: Path) -> set[int]:
-    """Return those lines of a file of supportconfig that one of its commands printed in answer."""
-    found, heading, is_answer = set(), b"", False
+    """Return which of `lines` in a supportconfig file are command output rather than log messages."""
+    found, heading, is_output = set(), b"", False
     with suppress(*DAMAGE), opened(path) as stream:
         for number, line in enumerate(islice(stream, max(lines, default=0)), start=1):
             if line.startswith(b"#==["):
                 heading = line
             elif heading:
-                heading, is_answer = b"", b"Command" in heading and not _WITH_MESSAGES.search(line)
-            elif is_answer and number in lines:
+                heading, is_output = b"", b"Command" in heading and not _WITH_MESSAGES.search(line)
+            elif is_output and number in lines:
                 found.add(number)
     return found
 
 
 def drop_run_of_crm_report(readings: Readings) -> None:
-    """Remove the mark that crm_report logs on a node, and the complaints of the pacemakerd that follows it."""
+    """Remove the marker that crm_report logs, and the errors of the pacemakerd that it then runs."""
     marks: dict[str | None, list[int]] = defaultdict(list)
     for event in readings.events:
         if event.kind == _MARK:

@@ -1,6 +1,6 @@
-"""Keeps the lines of events of a compressed log, and the lines around them, while the log is read.
+"""Caches event lines and their context while a compressed log is read.
 
-To quote them later, the file would have to be unpacked again from its beginning.
+Otherwise, quoting them would decompress the file again from its beginning.
 """
 
 from collections.abc import Iterable, Iterator
@@ -10,36 +10,36 @@ from ha_report.files.kept_lines import LONGEST, KeptLines
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from parsers.logs.newlines import Buffer
 
-_TAIL = 1 << 15  # bytes before the present block that are available for the lines before an event
-_USUAL_LENGTH = 160  # bytes that are searched for each line at first
-_WIDEN = 8  # times as many are searched where these do not suffice
+_TAIL = 1 << 15  # bytes before the current block that are available for the lines before an event
+_USUAL_LENGTH = 160  # initial estimate of the bytes per line
+_WIDEN = 8  # growth factor when the estimate is too small
 
 
 class _Event(NamedTuple):
     line: int
-    begin: int  # bytes of all blocks before it
+    begin: int  # byte offset of the line
     reach: int  # lines to keep before it and after it
 
 
 class ContextRecorder:
-    """Watches the blocks of one log on their way to the scan, and keeps the lines around events."""
+    """Observes the blocks of a log as they are scanned, and caches the lines around events."""
 
     def __init__(self, kept: KeptLines, most_bytes: int) -> None:
         self._kept = kept
         self._bytes_left = most_bytes
-        self._scarce = most_bytes // 3  # with fewer bytes left, only the lines that a quote needs are kept
-        self._events: list[_Event] = []  # of the present block
-        self._tail = b""  # the last lines before the present block
-        self._size = 0  # bytes of all blocks before the present one
-        self._until = 1  # the line after the last one to keep; it may stand in the next block
+        self._low_water_mark = most_bytes // 3  # with fewer bytes left, only the lines that a quote needs are kept
+        self._events: list[_Event] = []  # of the current block
+        self._tail = b""  # the last lines before the current block
+        self._size = 0  # bytes of all blocks before the current one
+        self._until = 1  # the line after the last one to keep; it may appear in the next block
         # The latest range of kept lines: its first line, the line after it, and the bytes before that line.
         self._first, self._next, self._next_begin = 1, 1, 0
 
     def note(self, line: int, begin: int, reach: int = CONTEXT_LINES) -> None:
-        """Note an event in the present block: its line, and how many bytes of all blocks are before it."""
+        """Note an event in the current block by its line number and byte offset."""
         if self._bytes_left > 0:
             self._events.append(
-                _Event(line, begin, reach if self._bytes_left > self._scarce else min(reach, CONTEXT_LINES))
+                _Event(line, begin, reach if self._bytes_left > self._low_water_mark else min(reach, CONTEXT_LINES))
             )
 
     def watch(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
@@ -77,7 +77,7 @@ class ContextRecorder:
         self._add(block, self._size)
 
     def _add(self, data: Buffer, before: int) -> None:
-        """Keep the lines from the next one on that stand in `data`, which begins after `before` bytes."""
+        """Cache the pending lines that are in `data`, which starts at byte offset `before`."""
         begin, wanted = max(self._next_begin - before, 0), self._until - self._next
         if wanted > 0 and begin < len(data):
             text, count, longest = _take_lines(data, begin, wanted)
@@ -85,18 +85,18 @@ class ContextRecorder:
             self._next, self._next_begin = self._next + count, before + begin + len(text)
 
 
-def _find_back(data: Buffer, place: int, line: int, first: int) -> tuple[int, int]:
-    """Return where the line `first` begins, and its number, searching back from `line`, which begins at `place`.
+def _find_back(data: Buffer, offset: int, line: int, first: int) -> tuple[int, int]:
+    """Return where the line `first` begins, and its number, searching back from `line`, which begins at `offset`.
 
     If the data begins later than that, return its first line.
     """
     wanted = line - first
     if wanted <= 0:
-        return place, line
+        return offset, line
     width = wanted * _USUAL_LENGTH
     while True:
-        begin = max(place - width, 0)
-        lines = bytes(data[begin:place]).rsplit(b"\n", wanted + 1)  # the last one is empty
+        begin = max(offset - width, 0)
+        lines = bytes(data[begin:offset]).rsplit(b"\n", wanted + 1)  # the last one is empty
         if len(lines) == wanted + 2:
             return begin + len(lines[0]) + 1, first
         if not begin:

@@ -1,4 +1,4 @@
-"""Summer time: tells the two passes of the hour that autumn repeats apart, and finds a change in logs of no known zone."""
+"""Handles daylight saving time: resolves the repeated hour, and detects transitions in logs of unknown zone."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -15,7 +15,7 @@ from parsers.logs.clock import LineTime, timed_lines
 from parsers.text.plain_text import plain
 
 HOUR = 3600 * SECOND
-_MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # in or after which the zones below change
+_MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # when the zones below change
 # One zone for each of the common rules and offsets.
 _ZONES = (
     "Europe/Berlin", "Europe/London", "Europe/Helsinki", "America/New_York", "America/Chicago", "America/Denver",
@@ -25,9 +25,10 @@ _ZONES = (
 
 
 def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], int]) -> Iterator[int]:
-    """Yield the instants of a log's lines, given those that take each repeated hour for its first pass.
+    """Yield the times of consecutive lines, moving those after the clock went back to the second occurrence.
 
-    `repeated_after` returns how much later the clock shows the same time again; 0 if it does not.
+    `times_us` assume the first occurrence of a repeated hour.  `repeated_after` returns the microseconds until a local
+    time repeats; 0 if it does not.
     """
     latest, is_second = 0, False
     for time_us in times_us:
@@ -36,7 +37,7 @@ def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], 
             latest, is_second = time_us, False
         elif time_us < latest - LOG_LINES_APART:
             latest, is_second = time_us, True
-        elif is_second and time_us > latest + later_us - LOG_LINES_APART:  # of the first pass, and written late
+        elif is_second and time_us > latest + later_us - LOG_LINES_APART:  # a late line from before the change
             yield time_us
             continue
         latest = max(latest, time_us)
@@ -51,21 +52,21 @@ def moments_of_lines(path: Path, first: int, last: int) -> Iterator[tuple[int, L
 
 
 class SecondPass(tzinfo):
-    """A zone in which a time of the repeated hour means its second pass: for a status that was taken after the logs."""
+    """A zone that resolves ambiguous times to their second occurrence (fold=1), for statuses taken after the logs."""
 
     def __init__(self, zone: tzinfo) -> None:
         self._zone = zone
 
     def utcoffset(self, time: datetime | None) -> timedelta | None:
-        """Return the offset of the later reading."""
+        """Return the UTC offset of the second occurrence."""
         return self._zone.utcoffset(self._later(time))
 
     def dst(self, time: datetime | None) -> timedelta | None:
-        """Return the part of that offset which is summer time."""
+        """Return the DST adjustment of the second occurrence."""
         return self._zone.dst(self._later(time))
 
     def tzname(self, time: datetime | None) -> str | None:
-        """Return the name of that offset."""
+        """Return the zone name of the second occurrence."""
         return self._zone.tzname(self._later(time))
 
     def _later(self, time: datetime | None) -> datetime | None:
@@ -73,12 +74,12 @@ class SecondPass(tzinfo):
 
 
 class ClockChange(NamedTuple):
-    """A change to or from summer time that logs show."""
+    """A daylight saving time transition that is visible in logs."""
 
     name: str  # of a zone that changes then
     zone: tzinfo
     offsets: frozenset[timedelta | None]  # before and after
-    skipped: tuple[int, int] | None  # naive times between which no clock of the zone shows anything
+    skipped: tuple[int, int] | None  # the range of local times that the transition skips
 
 
 def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
@@ -103,7 +104,7 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
 
 
 def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
-    """Yield the neighbours among naive times between which the clocks may have changed."""
+    """Yield the pairs of consecutive naive times that may span a DST transition."""
     if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - IDLE_LOG:
         return
     for before_us, after_us in pairwise(times_us):

@@ -1,4 +1,4 @@
-"""Limits the number of events to what memory has room for: failures and rare kinds stay, of the others the latest."""
+"""Caps the number of events in memory, keeping failures, rare kinds, and the latest of the rest."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -6,25 +6,25 @@ from collections.abc import Sequence
 from parsers.logs.parsed_log import ParsedLog
 
 MOST_EVENTS = 1_000_000
-_ROOM = 1.25  # a log may exceed the limit by this factor while it is read, so that not each event makes it shrink
+_ROOM = 1.25  # a log may exceed the limit by this factor while it is read, so that trimming is rare
 _GRAVE = frozenset({"error", "crit"})
 
 EventClass = tuple[bool, str, int]  # whether the event is a failure, its kind, and the number of its log
 
 
 def make_room(log: ParsedLog) -> bool:
-    """Remove events of a log that is being read if it has far too many; return whether it had."""
+    """Trim a log that has far too many events; return whether it was trimmed."""
     if is_full := len(log.times) > MOST_EVENTS * _ROOM:
         keep_most([log], MOST_EVENTS)
     return is_full
 
 
-def keep_most(logs: Sequence[ParsedLog], most: int) -> None:
-    """Remove events of `logs` until at most `most` are left in all."""
-    if sum(len(log.times) for log in logs) <= most:
+def keep_most(logs: Sequence[ParsedLog], limit: int) -> None:
+    """Remove events of `logs` until at most `limit` are left in all."""
+    if sum(len(log.times) for log in logs) <= limit:
         return
     classes = [_classes(number, log) for number, log in enumerate(logs)]
-    allowed = _allowed(Counter(event_class for log_classes in classes for event_class in log_classes), most)
+    allowed = _allowed(Counter(event_class for log_classes in classes for event_class in log_classes), limit)
     for log, log_classes in zip(logs, classes, strict=True):
         _remove_others(log, log_classes, allowed)
 
@@ -37,13 +37,15 @@ def _classes(number: int, log: ParsedLog) -> list[EventClass]:
     ]
 
 
-def _allowed(counts: Counter[EventClass], most: int) -> Counter[EventClass]:
+def _allowed(counts: Counter[EventClass], limit: int) -> Counter[EventClass]:
     """Return how many events of each class may stay: all of the rare classes, and equally many of the others."""
     allowed: Counter[EventClass] = Counter()
-    for grave in (True, False):
-        rarest_first = sorted((count, event_class) for event_class, count in counts.items() if event_class[0] == grave)
-        for place, (count, event_class) in enumerate(rarest_first):
-            allowed[event_class] = min(count, (most - allowed.total()) // (len(rarest_first) - place))
+    for is_failure in (True, False):
+        rarest_first = sorted(
+            (count, event_class) for event_class, count in counts.items() if event_class[0] == is_failure
+        )
+        for index, (count, event_class) in enumerate(rarest_first):
+            allowed[event_class] = min(count, (limit - allowed.total()) // (len(rarest_first) - index))
     return allowed
 
 
@@ -59,7 +61,7 @@ def _remove_others(log: ParsedLog, classes: list[EventClass], allowed: Counter[E
     log.keep(kept[::-1])
 
 
-def notes_of(logs: Sequence[ParsedLog], most: int) -> list[str]:
+def notes_of(logs: Sequence[ParsedLog], limit: int) -> list[str]:
     """Return the note for the report on events that were left out; nothing if there are none."""
     left_out: Counter[str] = sum((log.left_out for log in logs), Counter())
     if not left_out:
@@ -67,7 +69,7 @@ def notes_of(logs: Sequence[ParsedLog], most: int) -> list[str]:
     kinds = ", ".join(f"{kind} {count:,}" for kind, count in left_out.most_common(5))
     more = f" and {len(left_out) - 5} other kinds" if len(left_out) > 5 else ""  # noqa: PLR2004 - as many as fit a line
     note = (
-        f"{left_out.total():,} events are left out, as no more than {most:,} are kept: {kinds}{more}. "
+        f"{left_out.total():,} events are left out, as no more than {limit:,} are kept: {kinds}{more}. "
         "Failures, rare kinds and the latest of the rest are kept. Use --from and --to to see everything in a shorter period."
     )
     return [note]

@@ -1,4 +1,4 @@
-"""The line formats of cluster logs: how time, host, program, pid and level stand before a message.
+"""The line formats of cluster logs: the layout of time, host, program, PID and level before the message.
 
 Sources: rsyslog's traditional and RFC 5424 templates; journalctl's short outputs; cluster-glue lib/clplumbing/cl_log.c
 (ha-log); Pacemaker lib/common/logging.c (detail log of 1.1 and 2.0); corosync exec/logsys.c; `ha_log()` in
@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 
-YEARS = range(1970, 2200)  # others are damage
+YEARS = range(1970, 2200)  # other years indicate a damaged line
 
 
 class LogTimestamp(NamedTuple):
@@ -38,7 +38,7 @@ class LogLine(NamedTuple):
 
 
 class LineFormat:
-    """One way to write a line; rows are tried in order, but first the one that matched the line before.
+    """A log line format.  The previous line's format is tried first, then all formats in order.
 
     `before`, `stamp` and `after` are regexes of the text before the time, of the time to the second, and of the rest from
     the zone to the message; their group names are LogLine fields.  `marker` is a text in every such line.
@@ -48,7 +48,7 @@ class LineFormat:
         self, name: str, *, after: str, example: str, before: str = "", stamp: str = "", marker: str = ""
     ) -> None:
         self.name, self.example, self.marker, self.has_time = name, example, marker, bool(stamp)
-        # Formats share the first expression, and the second is compiled only for a line that begins right.
+        # Formats share the time regex, and `after` is compiled only once a line's time has matched.
         fraction = _FRACTION if stamp else "(?P<fraction>)"
         self.time = when_used(f"(?P<before>{before})(?P<second>{_unnamed(stamp)}){fraction}")
         self.after = when_used(after)
@@ -75,8 +75,8 @@ _TAG = (
     r"(?:\s*\[\d*\]:)?(?:\s*<\d+>)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)"
 )
 
-# The agent and its resource.  Since resource-agents 4.1 they stand after the time and one or two blanks; in older versions,
-# and still in the debug log, before the time (heartbeat/ocf-shellfuncs.in).
+# The agent and its resource.  Since resource-agents 4.1 they appear after the time and one or two blanks; in older
+# versions, and still in the debug log, before the time (heartbeat/ocf-shellfuncs.in).
 _AGENT = r"(?P<program>[\w.-]+)\((?P<instance>[^()\s]+)\)\[(?P<pid>\d+)\]:\s+"
 _AGENT_MESSAGE = rf"{_LEVEL}:(?P<message>.*)"
 
@@ -190,7 +190,7 @@ FORMATS = (
     ),
     LineFormat(
         name="journal-short-full",
-        before=r"[^\W\d_]{1,4}\.? ",  # the day of the week, in the locale of who asked
+        before=r"[^\W\d_]{1,4}\.? ",  # the day of the week, in the user's locale
         stamp=_ISO,
         after=rf" (?P<zone>[A-Z]{{3,5}}|[+-]\d\d(?:\d\d)?) (?P<host>[^\s:]+) {_TAG}",
         example="Mon 2026-11-23 02:05:03 UTC node01 corosync[840]:   [QUORUM] Members[1]: 1",

@@ -1,4 +1,4 @@
-"""Splits log lines into header, time and message, with a cache: in a long log few headers differ but in their time.
+"""Splits log lines into header, time and message; headers are cached, since most differ only in their time.
 
 One regular expression finds the time of a line, and another its message.  The header's fields are taken from their
 groups, once for each distinct header.
@@ -22,7 +22,7 @@ _PREFIX = when_used(
 )
 _OWN_LABEL = when_used(
     r"^[a-zA-Z]+(?<!\wError)(?<!Exception):\s+(?=\S)"
-)  # a level of the program's own, or its name once more
+)  # a non-standard level, or the program's name repeated
 # These match lines of other formats too, so the others are always tried first.
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
@@ -60,7 +60,7 @@ class LineReader:
     def split_at_time(self, text: str) -> tuple[AroundTime | None, str | None, str | None]:
         """Return the text around the time, the time to the second, and its fraction, by the last format that matched.
 
-        Three times None if that format does not match.  Lines with the same text around their time have the same content.
+        All three are None if that format does not match.  The text around the time serves as a cache key.
         """
         row = self._last_format
         if row.name in _CATCH_ALL or (match := row.time.match(text)) is None:
@@ -69,7 +69,7 @@ class LineReader:
         return (row.name, before, text[match.end() :]), second, fraction
 
     def split_as_before(self, text: str) -> LineParts | None:
-        """Return the parts of `text` if the last format that matched does so again."""
+        """Split `text` with the previous line's format; None if that does not match."""
         return None if self._last_format.name in _CATCH_ALL else _parts(self._last_format, text)
 
     def split(self, text: str) -> LineParts:
@@ -107,14 +107,14 @@ def _parts(row: LineFormat, text: str) -> LineParts | None:
 
 
 def fields_of(text: str) -> LineFields:
-    """Return the fields of one line; if it has no known format, those of what is left of a header."""
+    """Return the fields of one line; for an unknown format, parse whatever remains of a header."""
     text = text.lstrip("> \t")
     header, second, _, message = LineReader().split(text)
     if header.program is None and (rest := REST_OF_HEADER.match(message)):
         level = _level(rest["level"]) or header.level
         header = LineHeader(header.format, header.host, rest["program"], rest["instance"], level)
         message = rest["message"]
-    if header.program in _OF_POSTGRESQL:  # its zone and level stand where syslog has host and program
+    if header.program in _OF_POSTGRESQL:  # its zone and level appear where syslog has host and program
         return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
     if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
         message = _OWN_LABEL.sub("", message)
@@ -133,7 +133,7 @@ def _level(word: str | None) -> str | None:
 
 
 def parse_stamp(text: str, fraction: str | None = None, offset: int | None = None) -> LogTimestamp | None:
-    """Return the time in "Nov 23 02:01:35" or the like; None for a time that no clock shows."""
+    """Parse a timestamp such as "Nov 23 02:01:35"; None if it is invalid."""
     match = next((match for stamp in _STAMPS if (match := stamp.fullmatch(text))), None)
     if match is None:
         return None

@@ -1,6 +1,7 @@
-"""Reads one log: its candidate lines become events and operation records, with naive times.
+"""Reads one log into events and operation records, with naive times.
 
-parsers.logs.year_and_zone completes times and nodes when all files are read.
+Only candidate lines are parsed: those that contain the literal anchor of a known message.  parsers.logs.year_and_zone
+completes times and nodes once all files are read.
 """
 
 from collections import Counter
@@ -37,7 +38,7 @@ _HEADERS_COUNTED = 1000  # distinct headers that are collected before their coun
 # Lines kept around a failure in a compressed file: enough for the quotes of other events near it.
 _AROUND_FAILURES = NEARBY_LINES + 40
 UNPACKED_RATIO = 8  # size of an unpacked log, in multiples of the compressed one
-_LARGE = 1 << 20  # bytes of a compressed file, from which on a thread unpacks it
+_LARGE = 1 << 20  # compressed size from which a separate thread decompresses the file
 _CONTEXT_SIZE = 96 << 20  # bytes of lines that are kept of a compressed file: events and the lines around them
 
 
@@ -71,7 +72,7 @@ def read_blocks(
     probed: bool = False,
     first: int = 0,
 ) -> None:
-    """Read blocks of whole lines into `log`; they begin at the byte `first` of their file, and damage may end them.
+    """Read blocks of complete lines into `log`, up to any damage; they start at byte `first` of their file.
 
     `keep_context` keeps the lines around events, to quote them later.  Times are sampled unless the file is `probed`.
     """
@@ -107,7 +108,7 @@ def _line_content(header: LineHeader, text: str, message: MatchedMessage | None)
     return _LineContent(header, None, None, text if header.program in DAEMONS else None)
 
 
-# Changes of the membership.  Pacemaker reacts to them at once, in the same file, whose lines of corosync 2 have no time.
+# Membership changes.  corosync 2 logs them without a time, but Pacemaker reacts at once in the same file.
 _ANSWERED = frozenset({"membership", "node-left-unclean", "quorum", "token-lost"})
 
 
@@ -251,7 +252,7 @@ def operation_key(groups: dict[str, str]) -> tuple[str, str, str]:
 
 
 def name_format(log: ParsedLog) -> None:
-    """Name the format of a file by that of most lines."""
+    """Set a file's format to the most common format of its lines."""
     known = [name for name, _ in log.formats.most_common() if name not in ("unknown", "dated")]
     log.input.format = known[0] if known else ("dated" if "dated" in log.formats else None)
 

@@ -1,7 +1,7 @@
 """Finds the pattern row of `ha_report/knowledge/data/events/` that matches a message, and the event that follows from it.
 
 A message is the text of a line after its header.  The anchors that the scan found on the line say which rows to try;
-the first row that matches, in their order, is used.  Equal messages are matched once.
+the first row that matches, in order, is used.  Equal messages are matched once.
 """
 
 from typing import NamedTuple
@@ -89,7 +89,7 @@ class MessageMatcher:
         self._cache: dict[str, MatchedMessage | None] = {}
 
     def match(self, text: str, anchors: tuple[int, ...]) -> MatchedMessage | None:
-        """Return what the matching row makes of a message; None when no row of its anchors matches."""
+        """Return the event of the first matching pattern; only the patterns of `anchors` are tried."""
         cached = self._cache
         if text in cached:
             return cached[text]

@@ -19,7 +19,7 @@ class CandidateLine(NamedTuple):
     number: int  # 1 is the first line
     text: bytes  # without its newline
     anchors: tuple[int, ...]  # numbers of the anchors that it may contain, in order
-    begin: int  # bytes of all blocks before it
+    begin: int  # byte offset of the line
 
 
 def newlines(block: Buffer, begin: int, end: int) -> int:
@@ -28,9 +28,9 @@ def newlines(block: Buffer, begin: int, end: int) -> int:
     return number
 
 
-def next_line(block: Buffer, place: int) -> int:
-    """Return where the next line after the byte `place` begins; 0 if there is none."""
-    newline: int = find(block, NEWLINE, place)
+def next_line(block: Buffer, offset: int) -> int:
+    """Return where the next line after the byte `offset` begins; 0 if there is none."""
+    newline: int = find(block, NEWLINE, offset)
     return newline + 1
 
 
@@ -38,14 +38,14 @@ def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[Cand
     """Return the lines with `hits`; `number` is that of the block's first line, and `before` the bytes before the block."""
     counted, end = 0, -1
     candidates: list[CandidateLine] = []
-    for place, anchor in hits:
-        if place <= end:  # on the same line
+    for offset, anchor in hits:
+        if offset <= end:  # on the same line
             anchors = candidates[-1].anchors
             if anchor not in anchors:
                 candidates[-1] = candidates[-1]._replace(anchors=tuple(sorted((*anchors, anchor))))
             continue
-        first = rfind(block, NEWLINE, 0, place) + 1
-        end = find(block, NEWLINE, place)
+        first = rfind(block, NEWLINE, 0, offset) + 1
+        end = find(block, NEWLINE, offset)
         if end < 0:
             end = len(block)
         number += count(block, NEWLINE, counted, first)

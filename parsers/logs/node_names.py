@@ -10,7 +10,7 @@ _UNNAMED = ("localhost", "localhost.localdomain")
 
 
 def file_node(folders: Sequence[str], log: ParsedLog | None, known_nodes: Counter[str]) -> str | None:
-    """Return the node of a file: the folder that is named after a known node, or else the host of most lines."""
+    """Return the node of a file: the directory that is named after a known node, or else the host of most lines."""
     for folder in reversed(folders):
         if folder in known_nodes:
             return folder

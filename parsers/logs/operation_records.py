@@ -30,7 +30,7 @@ _NOT_RECURRING = {
 
 
 _NUMBERS = ("interval_ms", "call", "rc", "expected_rc", "epoch", "exec_ms", "timeout_ms", "exec", "timeout")
-_MOST_DIGITS = 15  # no daemon counts farther; longer numbers are damage
+_MOST_DIGITS = 15  # longer numbers indicate a damaged line
 
 
 def plausible(groups: dict[str, str]) -> bool:
@@ -124,6 +124,6 @@ def _exec_ms(groups: dict[str, str]) -> int | None:
 
 
 def ctime_stamp(text: str) -> LogTimestamp | None:
-    """Return the time in "Nov 23 02:01:35 2026"; None for one that no clock shows."""
+    """Parse a time such as "Nov 23 02:01:35 2026"; None if it is invalid."""
     month, day, clock, year = text.split()
     return parse_stamp(f"{month} {day} {year} {clock:0>8}")

@@ -1,7 +1,7 @@
 """Reads logs in several processes: each file by itself, and a big plain log in parts, which are joined afterwards.
 
-A part lacks the number of its first line, the New Years before it, and earlier requests of operations.  Joining adds them
-from the preceding parts, so that the result does not depend on the number of parts.
+A part lacks the number of its first line, the year rollovers before it, and earlier requests of operations.  Joining
+adds them from the preceding parts, so that the result does not depend on the number of parts.
 """
 
 from array import array
@@ -21,8 +21,8 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
 from parsers.logs.window import LogSection, count_lines_before
 
-_PART_SIZE = 32 << 20  # least bytes of a part: a smaller one takes less time than a process
-_MIN_SIZE = 64 << 20  # bytes of all files from which on processes are used
+_PART_SIZE = 32 << 20  # minimum bytes per part; a smaller one is not worth a process
+_MIN_SIZE = 64 << 20  # total size from which worker processes are used
 _PARTS_PER_JOB = 4  # several, as some parts take longer than others
 
 OnRead = Callable[[int, int], None]  # bytes that are read, and bytes of all logs
@@ -48,7 +48,7 @@ class _Task(NamedTuple):
 
 
 def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress) -> Iterator[ParsedLog]:
-    """Yield the content of each log, in their order; `jobs` processes share the work if there is much."""
+    """Yield the content of each log, in order; large inputs are shared among `jobs` processes."""
     sizes = [_size(log) for log in logs]
     in_processes = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
     tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if in_processes else 1)]
@@ -82,16 +82,16 @@ def _size(log: Log) -> int:
 
 
 def _tasks(number: int, log: Log, jobs: int) -> Iterator[_Task]:
-    """Yield the parts of a log, in their order."""
-    borders = _borders(log, jobs)
-    if not borders:
+    """Yield the parts of a log, in order."""
+    offsets = _borders(log, jobs)
+    if not offsets:
         yield _Task(number, log, None)
-    for place, (begin, end) in enumerate(pairwise(borders)):
-        yield _Task(number, log, slice(begin, end), None if place else slice(borders[0], borders[-1]))
+    for index, (begin, end) in enumerate(pairwise(offsets)):
+        yield _Task(number, log, slice(begin, end), None if index else slice(offsets[0], offsets[-1]))
 
 
 def _borders(log: Log, jobs: int) -> list[int]:
-    """Return the beginnings of lines at which a plain file is divided; nothing if it is read as a whole."""
+    """Return the line-aligned byte offsets at which to split a plain file; empty if it is read whole."""
     try:
         if is_compressed(log.path):
             return []
@@ -100,12 +100,12 @@ def _borders(log: Log, jobs: int) -> list[int]:
             parts = _parts_of(end - begin, jobs)
             if log.section is None and parts <= 1:
                 return []
-            borders = [begin]
+            offsets = [begin]
             for part in range(1, parts):
                 file.seek(begin + (end - begin) * part // parts)
                 file.readline()
-                borders.append(min(max(file.tell(), borders[-1]), end))
-            return [*borders, end]
+                offsets.append(min(max(file.tell(), offsets[-1]), end))
+            return [*offsets, end]
     except OSError:
         return []
 
@@ -134,8 +134,8 @@ def _read(task: _Task) -> ParsedLog:
 
 def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
     """Yield whole logs, joined from their parts."""
-    for number, of_log in groupby(parts, key=lambda done: done[0].number):
-        pieces = (part for _, part in of_log)
+    for number, log_parts in groupby(parts, key=lambda done: done[0].number):
+        pieces = (part for _, part in log_parts)
         whole = next(pieces)
         for part in pieces:
             join(whole, part)

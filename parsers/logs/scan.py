@@ -1,7 +1,8 @@
-"""Finds the candidate lines of a log: all anchors at once, in raw bytes, in blocks that fit the processor's cache.
+"""Finds the candidate lines of a log: those that contain an anchor, a literal part of a known message.
 
-Only lines with a hit are cut out; the others are merely counted.  Memory does not grow with the file.
-parsers.logs.anchor_search finds the anchors, and parsers.logs.newlines the line ends.
+Raw bytes are searched in blocks that fit the CPU cache.  Only lines with a hit are extracted; the others are just
+counted, so memory does not grow with the file.  parsers.logs.anchor_search finds the anchors, and parsers.logs.newlines
+the line ends.
 """
 
 from bisect import bisect_right
@@ -12,7 +13,7 @@ from parsers.logs.anchor_search import Finder, finder
 from parsers.logs.newlines import LONGEST_LINE, Buffer, CandidateLine, lines_with, newlines, next_line
 
 BLOCK = 1 << 19  # bytes read at a time
-_STEP = 1 << 18  # bytes between the places whose line number is remembered
+_STEP = 1 << 18  # bytes between line number checkpoints
 _NEWLINE = ord("\n")
 _BEGIN = attrgetter("begin")
 
@@ -23,7 +24,7 @@ class Scanner:
     def __init__(self, anchors: list[bytes], find: Finder | None = None) -> None:
         self._find = find or finder(anchors)
         self.lines = 0  # in the blocks that were scanned
-        self.passed: list[tuple[int, int]] = []  # places in bytes, and the lines before them
+        self.passed: list[tuple[int, int]] = []  # checkpoints: byte offset, and the lines before it
 
     def candidates(self, blocks: Iterable[Buffer], first: int = 0) -> Iterator[list[CandidateLine]]:
         """Yield the candidate lines of each block, in order; each block ends with a whole line.
@@ -41,7 +42,7 @@ class Scanner:
     def _count_lines(self, block: Buffer, candidates: list[CandidateLine], size: int, first: int) -> None:
         """Count the lines of a block, and remember the number of the first line after each _STEP bytes of the file.
 
-        Steps are those of the file, so that the result does not depend on the parts it is read in.  Counting starts
+        Checkpoints are at fixed file offsets, so the result does not depend on how the file was split.  Counting starts
         from the nearest candidate, whose line number is known.
         """
         begin, counted, lines = first + size, 0, self.lines
@@ -57,14 +58,14 @@ class Scanner:
         self.lines = lines
 
 
-def blocks_of(readinto: Callable[[memoryview], int | None], most: int | None = None) -> Iterator[memoryview]:
-    """Yield at most `most` bytes of a stream, in blocks that end with a whole line (except the last one).
+def blocks_of(readinto: Callable[[memoryview], int | None], limit: int | None = None) -> Iterator[memoryview]:
+    """Yield at most `limit` bytes of a stream, in blocks that end with a whole line (except the last one).
 
-    All blocks share one buffer, so a block is valid only until the next one is requested.  Of a line longer than
-    LONGEST_LINE the rest is dropped, but not its newline, so that line numbers stay true.
+    All blocks share one buffer, so a block is valid only until the next is requested.  Lines are truncated to
+    MAX_LINE_BYTES but keep their newline, so line numbers stay correct.
     """
     buffer = bytearray(LONGEST_LINE + BLOCK)
-    view, kept, skipping, left = memoryview(buffer), 0, False, most
+    view, kept, skipping, left = memoryview(buffer), 0, False, limit
     while left != 0 and (got := readinto(view[kept : kept + (BLOCK if left is None else min(BLOCK, left))])):
         end = kept + got
         left = None if left is None else left - got

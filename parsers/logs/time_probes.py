@@ -1,4 +1,4 @@
-"""Reads the time at any byte of a plain log, to find where a time stands, and where the log is silent for long."""
+"""Reads the time at any byte offset of an uncompressed log, to locate times and long gaps."""
 
 import os
 from bisect import bisect_left
@@ -13,13 +13,12 @@ from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import plain
 
 _FIRST_READ = 1 << 12  # bytes read for a probe, at first
-_LONGEST_READ = 1 << 21  # and at most: a line may be that long, or many may have no time
-_MOST_TRIED = 16  # lines with a time of day; a service's log may have it in an unknown format on all of them
+_LONGEST_READ = 1 << 21  # and at most, for very long lines or many lines without a time
+_MOST_TRIED = 16  # lines tried per probe; a service's log may use an unknown time format throughout
 _CLOCK = when_used(rb":\d\d:\d\d")
-# Microseconds.  The scheduler alone writes every quarter of an hour (cluster-recheck-interval).
 _TAIL = 1 << 15  # bytes in which the last time is searched
-_NEAR = 1 << 11  # bytes; between lines that are nearer to each other nothing is probed
-_MOST_PROBES = 1 << 15  # of one file: a log of many years is silent for long in many places
+_NEAR = 1 << 11  # bytes; shorter ranges are not subdivided
+_MOST_PROBES = 1 << 15  # per file; a log of many years has many long gaps
 
 
 class Probe(NamedTuple):
@@ -30,31 +29,31 @@ class Probe(NamedTuple):
 
 
 class Prober:
-    """Reads times of one log, in years that fit together."""
+    """Reads times at byte offsets of one log, keeping track of year rollovers."""
 
     def __init__(self, descriptor: int) -> None:
         self.programs: set[str] = set()  # that wrote the lines
         self._descriptor = descriptor
         self._lines = LineReader()
         self._clock = FileClock()
-        self._left = _MOST_PROBES
+        self._probes_left = _MOST_PROBES
 
-    def probe_after(self, place: int) -> Probe | None:
-        """Return the first line with a time that begins after the byte `place`; None if there is none near."""
-        for begin, raw in islice(self._lines_with_clock(place), _MOST_TRIED):
+    def probe_after(self, offset: int) -> Probe | None:
+        """Return the first line with a time that begins after the byte `offset`; None if there is none near."""
+        for begin, raw in islice(self._lines_with_clock(offset), _MOST_TRIED):
             if (moment := self._time_in(raw)) is not None:
                 return Probe(begin, moment)
         return None
 
-    def _lines_with_clock(self, place: int) -> Iterator[tuple[int, bytes]]:
-        """Yield the lines after a byte that may have a time, each with its place: not those of a stack trace."""
+    def _lines_with_clock(self, offset: int) -> Iterator[tuple[int, bytes]]:
+        """Yield the offset and text of each following line that contains a time of day."""
         size, end = _FIRST_READ, 0
         while size <= _LONGEST_READ:
-            piece = os.pread(self._descriptor, size, place)
-            end = end or (place and piece.find(b"\n") + 1)
+            piece = os.pread(self._descriptor, size, offset)
+            end = end or (offset and piece.find(b"\n") + 1)
             while (clock := _CLOCK.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
                 begin, end = piece.rfind(b"\n", 0, clock.end()) + 1, newline + 1
-                yield place + begin, piece[begin:newline]
+                yield offset + begin, piece[begin:newline]
             size *= 2
 
     def last_before(self, end: int) -> LineTime | None:
@@ -70,18 +69,18 @@ class Prober:
         return self._clock.read_text(second, fraction, header.offset_s)
 
     def probes_every(self, step: int, begin: int, end: int) -> Iterator[Probe]:
-        """Yield probes between two places, `step` bytes apart."""
-        for place in range(begin, end, step):
-            found = self.probe_after(place)
+        """Yield probes between two offsets, `step` bytes apart."""
+        for offset in range(begin, end, step):
+            found = self.probe_after(offset)
             if found is not None and found.place < end:
                 yield found
 
     def probes_between(self, low: Probe, high: Probe) -> Iterator[Probe]:
-        """Yield probes between two others, in order: as many as it takes to see where the log is silent for long."""
+        """Bisect between two probes to locate long gaps in the log; yield the new probes in file order."""
         silence_us = abs(high.moment.time_us - low.moment.time_us)
-        if silence_us < LONG_SILENCE or high.place - low.place < _NEAR or self._left <= 0:
+        if silence_us < LONG_SILENCE or high.place - low.place < _NEAR or self._probes_left <= 0:
             return
-        self._left -= 1
+        self._probes_left -= 1
         middle = self.probe_after((low.place + high.place) // 2)
         if middle is None or not low.place < middle.place < high.place:
             return  # from the middle on there is one long line, or no time
@@ -99,9 +98,10 @@ class PlaceSearch:
         self.times = list(accumulate((instant(probe.moment) for probe in probes), max))
 
     def around(self, time_us: int, precision: int) -> tuple[int, int] | None:
-        """Return the beginnings of an older line and of one that is not older; None if the first probe is not older.
+        """Return the offsets of a line before `time_us` and of one at or after it; None if no probe is earlier.
 
-        Between them stand at most `precision` bytes and a line.  The second is the end if all lines are older.
+        They are at most `precision` bytes plus one line apart.  The second is the end of the log if all lines are
+        earlier.
         """
         after = bisect_left(self.times, time_us)
         if after == 0:
@@ -119,13 +119,13 @@ class PlaceSearch:
                 high, found = middle, probe.place
         return older, found
 
-    def _add_probe(self, place: int, time_us: int) -> int:
-        """Add the time of a line; return it, limited to the times around it, as lines may be slightly out of order."""
-        after = bisect_left(self.places, place)
-        if after < len(self.places) and self.places[after] == place:
+    def _add_probe(self, offset: int, time_us: int) -> int:
+        """Record and return a line's time, clamped to its neighbours' times, since lines may be slightly out of order."""
+        after = bisect_left(self.places, offset)
+        if after < len(self.places) and self.places[after] == offset:
             return self.times[after]
         limited = max(time_us, self.times[after - 1]) if after else time_us
         limited = min(limited, self.times[after]) if after < len(self.times) else limited
-        self.places.insert(after, place)
+        self.places.insert(after, offset)
         self.times.insert(after, limited)
         return limited

@@ -1,8 +1,8 @@
-"""Samples the times of lines: enough to see when a log begins and ends, and where it is silent for long.
+"""Samples line times, to find when a log begins and ends, and where it has long gaps.
 
-A large plain log is probed after it has been read, so that the result does not depend on the parts it was read in.
-Other logs are sampled block by block while they are read: the first blocks closely, the later ones by their last line,
-and closely again where much time passed within a block.
+A large plain log is probed after it has been read, so that the result does not depend on how it was split.  Other logs
+are sampled while they are read: the first blocks densely, later ones by their last line, and densely again if a block
+spans a long time.
 """
 
 from collections.abc import Iterable, Iterator
@@ -17,20 +17,20 @@ from parsers.logs.time_probes import Probe, Prober
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.plain_text import plain
 
-PROBED_SIZE = 2 << 20  # bytes from which on a plain log is probed
+PROBED_SIZE = 2 << 20  # minimum size of a plain log that is probed
 _PROBES = 1024
 _MIN_STEP = 1 << 16  # bytes between two probes
 _EDGE_LINES = 200  # searched for the first and the last time of a file
 _TAIL = 1 << 15  # bytes in which the last time is searched
-_CLOSE_BLOCKS = 4  # at the beginning, which are sampled closely
-_SAMPLES = 256  # of a block that is sampled closely
+_CLOSE_BLOCKS = 4  # the first blocks are sampled densely
+_SAMPLES = 256  # per densely sampled block
 _SAMPLE_STEP = 1 << 11  # bytes between them
 _MOST_SAMPLES = 1 << 16  # of one file
 _LONGEST_LINE = 1 << 12  # bytes of a line that are read
 
 
 def probe_log(path: Path, log: ParsedLog, begin: int, end: int) -> None:
-    """Add time samples of a plain log between two bytes to `log`: more where it is silent for long."""
+    """Add time samples from a byte range of a plain log to `log`, with extra samples around long gaps."""
     step = max((end - begin) // _PROBES, _MIN_STEP)
     before: Probe | None = None
     with path.open("rb") as file:
@@ -46,7 +46,7 @@ def probe_log(path: Path, log: ParsedLog, begin: int, end: int) -> None:
 
 
 class Sampler:
-    """Samples the blocks of one file, in their order."""
+    """Samples the blocks of one file, in order."""
 
     def __init__(self, log: ParsedLog, lines: LineReader, *, edges_only: bool) -> None:
         self._log = log
@@ -71,7 +71,7 @@ class Sampler:
             self._blocks += 1
             tail = bytes(block[-_TAIL:])
             self._tail = tail if len(tail) == _TAIL else (self._tail + tail)[-_TAIL:]
-            # The events are read from the block's beginning again: that step back is no New Year.
+            # Events are read from the start of the block again; that step back must not count as a year rollover.
             clock.move_to(begin)
             yield block
             if end != begin:
@@ -96,12 +96,12 @@ class Sampler:
                     samples.append(last)
                     self._log.usual_gaps[span // _SAMPLES] += _SAMPLES
                 return
-        self._sample_closely(bytes(block))
+        self._sample_densely(bytes(block))
 
-    def _sample_closely(self, block: bytes) -> None:
+    def _sample_densely(self, block: bytes) -> None:
         read = -1
-        for place in range(0, len(block), max(len(block) // _SAMPLES, 1)):
-            begin = block.find(b"\n", place) + 1
+        for offset in range(0, len(block), max(len(block) // _SAMPLES, 1)):
+            begin = block.find(b"\n", offset) + 1
             if begin == read:  # a block of few lines
                 continue
             read = begin

@@ -1,7 +1,8 @@
-"""Keeps grave lines that no pattern row knows, so that the diagnosis can look for their meaning or quote them.
+"""Classifies errors and warnings that match no message pattern, so that the diagnosis can still use them.
 
-Levels are those of syslog(3).  Several programs write none into syslog: corosync's logsys puts the name of a subsystem there
-instead (exec/logsys.c: "[TOTEM ] "), and corosync-qdevice, corosync-qnetd and booth only their text.  Of those the words decide.
+Levels are those of syslog(3).  Some programs log no level: corosync writes a subsystem name instead (exec/logsys.c:
+"[TOTEM ] "), and corosync-qdevice, corosync-qnetd and booth write only the text.  Their lines are classified by
+keywords.
 """
 
 import re
@@ -20,7 +21,7 @@ DAEMONS = frozenset(
 
 GRAVE = ("error", "crit")  # as parsers.logs.line_headers names them; emerg and alert are crit there
 
-# Texts that lines of interest hold, whatever else they say.
+# Literals that make a line worth parsing.
 ANCHORS = (
     *(f"{level}:".encode() for level in ("WARNING", "ERROR", "CRIT", "EMERG", "ALERT", "error", "crit", "emerg", "alert")),
     *(f"[{subsystem}]".encode() for subsystem in ("TOTEM ", "KNET  ", "MAIN  ", "QUORUM", "VOTEQ ", "CMAP  ", "CFG   ", "QB    ")),
@@ -30,7 +31,7 @@ ANCHORS = (
     b" fence_", b"/fence_", b"; COMMAND=",
 )  # fmt: skip
 
-# At the level debug the executor logs each run of each monitor.  One that succeeded within a second tells nothing.
+# At debug level the executor logs every monitor run.  Runs that succeeded within a second are ignored.
 ROUTINE_MONITOR = when_used(
     rb"debug: +(?:\w+:\s+)?(?:\S+_monitor_[1-9]\d*\[\d+\] exited with status 0\b"
     rb"|\S+ monitor \(call \d+, PID \d+\) exited with status 0 \(execution time (?:\d{1,3}ms|0s)"
@@ -44,7 +45,7 @@ _WITHOUT_LEVEL = frozenset(
     "corosync corosync-qdevice corosync-qnetd dlm_controld boothd boothd-site boothd-arbitrator booth sbd"
     " fenced cman aisexec openais gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
 )
-# What corosync and Pacemaker put before a message: all that is left where the columns of a log were not copied.
+# Message prefixes of corosync and Pacemaker, which survive when a line is pasted without its header.
 _SUBSYSTEM = when_used(
     r"^\s*(?:(?:emerg|alert|crit|error|warning|notice|info|debug)\s+)?\[[A-Z]{2,6} *\] |^\s*pars(?:e|er) error"
 )
@@ -74,7 +75,7 @@ _PYTHON_AGENTS = frozenset(
 
 
 def kind_of(header: LineHeader, message: str) -> str | None:
-    """Return the kind of event that a line which no row knows is; None when it is none of the cluster's, or not grave."""
+    """Return the event kind of a line that no pattern matches; None if it is harmless or not from the cluster."""
     kind = _built_in_kind(header, message)
     return (_kind_by_site(header, message) or kind) if kind in (None, "agent-warning") else kind
 
@@ -82,15 +83,15 @@ def kind_of(header: LineHeader, message: str) -> str | None:
 def _kind_by_site(header: LineHeader, message: str) -> str | None:
     """Return the kind of a line that one of the site's own symptoms matches, whatever its level."""
     for row in site().symptoms:
-        of_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
-        of_daemon = row.programs and header.program in (None, *row.programs)
-        if (of_agent or of_daemon) and row.search(message[:_SEARCHED]):
-            return "agent-error" if of_agent else "daemon-warning"
+        matches_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
+        matches_daemon = row.programs and header.program in (None, *row.programs)
+        if (matches_agent or matches_daemon) and row.search(message[:_SEARCHED]):
+            return "agent-error" if matches_agent else "daemon-warning"
     return None
 
 
 def _is_agent(header: LineHeader, name: str) -> bool:
-    """Say whether an agent wrote a line; a name with * counts only for lines that name a resource."""
+    """Return whether an agent wrote a line; a name with * counts only for lines that name a resource."""
     return header.program == name or bool(header.instance and fnmatchcase(header.program or "", name))
 
 
@@ -107,7 +108,7 @@ def _built_in_kind(header: LineHeader, message: str) -> str | None:
 
 
 def is_own_line(header: LineHeader, kind: str) -> bool:
-    """Say whether a fence agent logged a line itself, in words that people also paste from a terminal, without a program."""
+    """Return whether a fence agent's output was logged by the agent itself, rather than pasted from a terminal."""
     return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT)
 
 
@@ -120,7 +121,7 @@ def _grave_kind(header: LineHeader) -> str | None:
 
 
 def _speaks_of_trouble(header: LineHeader, message: str) -> bool:
-    """Say whether a program whose levels tell little wrote of trouble; a line copied without its header may name a subsystem."""
+    """Return whether a line without a reliable level, or without a header, contains error keywords."""
     if header.program is None:
         return _LEVEL.match(message) is not None or (
             _SUBSYSTEM.match(message) is not None and _TROUBLE.search(message) is not None

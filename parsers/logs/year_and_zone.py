@@ -1,4 +1,4 @@
-"""Makes instants of the naive times of a log, and finds its clues to year and zone.
+"""Converts the naive times of a log to UTC, and finds its clues to year and zone.
 
 A file that lacks them may get them from other files of its node (parsers.dating): from a date with a year, a zone, or a
 line that gives the same second as wall clock time and as seconds since 1970.
@@ -65,7 +65,7 @@ def clues_of(log: ParsedLog) -> Clues:
 
 
 class Dating(NamedTuple):
-    """What makes instants of the times of a log."""
+    """The parameters for converting a log's times to UTC."""
 
     zone: tzinfo
     years: int  # to add to the times without a year
@@ -88,7 +88,7 @@ class LogCalendar(NamedTuple):
         return self.first_pass(moment) + self.shift_us
 
     def first_pass(self, moment: LineTime) -> int:
-        """Return the instant of a naive time in the zone; of two, the earlier."""
+        """Convert a naive time to UTC; an ambiguous time at the end of DST gives its first occurrence."""
         return self.zone.to_utc(moment.time_us if moment.dated else add_years(moment.time_us, self.years))
 
 
@@ -104,7 +104,7 @@ class DatedLog:
 
     @property
     def has_wrong_section(self) -> bool:
-        """Whether another section of the file was needed: the one that was read was chosen by a wrong year."""
+        """Whether the section that was read was chosen on the basis of a wrong year."""
         section = self._log.section
         return section is not None and section.years not in (None, self.calendar.years)
 
@@ -126,11 +126,11 @@ class DatedLog:
         """Return the naive times of the events, and those of the samples, in the order of their lines."""
         log = self._log
         rows = zip(log.times, log.absolute, strict=True) if not all(log.absolute) else ()
-        of_events = [time_us for time_us, absolute in rows if not absolute and time_us is not None]
-        return of_events, [sample.time_us for sample in log.samples if not sample.absolute]
+        event_times = [time_us for time_us, absolute in rows if not absolute and time_us is not None]
+        return event_times, [sample.time_us for sample in log.samples if not sample.absolute]
 
     def with_year(self, naive_us: int) -> int:
-        """Return one of `naive_times` in its year."""
+        """Add the log's year to a value from `naive_times`."""
         first = self._log.first
         return naive_us if first is None or first.dated else add_years(naive_us, self.calendar.years)
 
@@ -151,7 +151,7 @@ class DatedLog:
 
     @cached_property
     def _first_passes(self) -> list[int | None]:
-        """The events' times; all times of a quarter of an hour are moved by the same amount."""
+        """The events' UTC times, assuming the first occurrence of an hour that the end of DST repeats."""
         log, times = self._log, list[int | None]()
         shifts: dict[int, int] = {}
         for time_us, absolute, dated in zip(log.times, log.absolute, log.dated, strict=True):
@@ -168,44 +168,44 @@ class DatedLog:
 
     @cached_property
     def _second_passes(self) -> dict[int, int]:
-        """Microseconds to add to the events in the second pass of a repeated hour, by their index."""
+        """Microseconds to add to the events in the second occurrence of a repeated hour, by their index."""
         log, times, zone = self._log, self._first_passes, self.calendar.zone
-        doubtful = {
+        ambiguous = {
             index: time_us
             for index, time_us in enumerate(times if zone.repeated else ())
             if time_us is not None and not log.absolute[index] and zone.repeated_after(time_us)
         }
-        if not doubtful:
+        if not ambiguous:
             return {}
-        by_line = self._times_of_lines(doubtful)
+        by_line = self._times_of_lines(ambiguous)
         moved = dict(zip(by_line, with_second_passes(by_line.values(), zone.repeated_after), strict=True))
-        later = [index for index, time_us in doubtful.items() if moved[log.lines[index]] != time_us]
-        if not later and self._begins_in_second_pass(doubtful):
-            later = list(doubtful)
-        return {index: zone.repeated_after(doubtful[index]) for index in later}
+        later = [index for index, time_us in ambiguous.items() if moved[log.lines[index]] != time_us]
+        if not later and self._begins_in_second_pass(ambiguous):
+            later = list(ambiguous)
+        return {index: zone.repeated_after(ambiguous[index]) for index in later}
 
-    def _times_of_lines(self, doubtful: Mapping[int, int]) -> dict[int, int]:
-        """Return the first passes of all lines up to these events, by their numbers: any line can show the step back."""
-        log, first, times = self._log, min(doubtful), {}
+    def _times_of_lines(self, ambiguous: Mapping[int, int]) -> dict[int, int]:
+        """Map line numbers to first-occurrence times up to these events; any line may show the clock going back."""
+        log, first, times = self._log, min(ambiguous), {}
         if self._dating.path is not None:
             begin = log.lines[first - 1] if first else 1
-            for line, moment in moments_of_lines(self._dating.path, begin, log.lines[max(doubtful)]):
-                naive_us = moment.time_us if moment.dated else in_nearest_year(moment.time_us, doubtful[first])
+            for line, moment in moments_of_lines(self._dating.path, begin, log.lines[max(ambiguous)]):
+                naive_us = moment.time_us if moment.dated else in_nearest_year(moment.time_us, ambiguous[first])
                 times[line] = self.calendar.zone.to_utc(naive_us)
-        return dict(sorted((times | {log.lines[index]: time_us for index, time_us in doubtful.items()}).items()))
+        return dict(sorted((times | {log.lines[index]: time_us for index, time_us in ambiguous.items()}).items()))
 
-    def _begins_in_second_pass(self, doubtful: Mapping[int, int]) -> bool:
-        """Return whether a log that does not step back in the repeated hour is of its second pass."""
+    def _begins_in_second_pass(self, ambiguous: Mapping[int, int]) -> bool:
+        """Return whether a log that never steps back starts in the second occurrence of the repeated hour."""
         log, later = self._log, self.calendar.zone.repeated_after
         for index, epoch in log.epochs:
-            if index in doubtful and abs(doubtful[index] + later(doubtful[index]) - epoch * SECOND) <= _LAG * SECOND:
+            if index in ambiguous and abs(ambiguous[index] + later(ambiguous[index]) - epoch * SECOND) <= _LAG * SECOND:
                 return True
         times = [self.calendar.first_pass(edge) for edge in (log.first, *log.samples, log.last) if edge]
-        goes_on = bool(times) and later(times[0]) > 0 and not later(times[-1])
-        return goes_on and times == list(with_second_passes(times, later))
+        leaves_repeated_hour = bool(times) and later(times[0]) > 0 and not later(times[-1])
+        return leaves_repeated_hour and times == list(with_second_passes(times, later))
 
-    def _in_order(self, moments: list[LineTime]) -> list[int]:
-        """Return the instants of some lines, which are in their order."""
+    def _to_instants(self, moments: list[LineTime]) -> list[int]:
+        """Convert the times of lines, given in file order, to UTC."""
         calendar = self.calendar
         if any(moment.absolute for moment in moments):
             return [calendar.instant(moment) for moment in moments]
@@ -213,7 +213,7 @@ class DatedLog:
         return [time_us + calendar.shift_us for time_us in times]
 
     def ends_in_second_pass(self) -> bool:
-        """Return whether the last event is in the second pass of a repeated hour."""
+        """Return whether the last event is in the second occurrence of a repeated hour."""
         return len(self._log.times) - 1 in self._second_passes
 
     def records(self) -> list[OperationRecord]:
@@ -228,13 +228,13 @@ class DatedLog:
             node = record.node or self._operation_node(record, log.headers[index].host)
             records.append(record._replace(time_us=time_us, node=node))
         if self._dating.has_viewer_times and (ahead_us := self._quoted_ahead(records)):
-            for place, (_, _, time_in_message) in enumerate(log.records):
+            for position, (_, _, time_in_message) in enumerate(log.records):
                 if time_in_message:
-                    records[place] = records[place]._replace(time_us=(records[place].time_us or 0) - ahead_us)
+                    records[position] = records[position]._replace(time_us=(records[position].time_us or 0) - ahead_us)
         return records
 
     def _quoted_instant(self, naive_us: int, index: int) -> int:
-        """Return the instant of a time that the message of an event quotes; of two, the later one that has passed."""
+        """Convert a time quoted in a message to UTC; if it is ambiguous, use the latest occurrence before the line."""
         first_us = self.calendar.zone.to_utc(naive_us)
         later_us = self.calendar.zone.repeated_after(first_us)
         first_us += self._shift_of(index)
@@ -262,11 +262,11 @@ class DatedLog:
         return votes.most_common(1)[0][0] * SECOND
 
     def gaps(self, events: list[Event]) -> list[tuple[int, int]]:
-        """Return the long times without a line in the file, as begin and end; `events` are those of this log."""
+        """Return the start and end of each unusually long gap between lines; `events` are those of this log."""
         samples = self._log.samples
         if self._log.section is None:
             samples = [sample for sample in (self._log.first, *samples, self._log.last) if sample]
-        times = self._in_order(samples)
+        times = self._to_instants(samples)
         times += [event.time_us for event in events if event.time_us is not None]
         times.sort()
         gaps = [later - earlier for earlier, later in pairwise(times)]
@@ -286,7 +286,7 @@ class DatedLog:
 
     def span(self) -> tuple[int | None, int | None]:
         """Return the earlier and the later of the file's first and last time: its parts may be out of order."""
-        edges = self._in_order([edge for edge in (self._log.first, self._log.last) if edge])
+        edges = self._to_instants([edge for edge in (self._log.first, self._log.last) if edge])
         if self._second_passes:
             edges += filter(None, (self._instants[index] for index in self._second_passes))
         return min(edges, default=None), max(edges, default=None)

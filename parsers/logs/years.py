@@ -17,7 +17,7 @@ class QuotedYear(NamedTuple):
     """The year of a log, as the dates in its messages show it."""
 
     years: int  # to add to its times
-    is_exact: bool  # a line quotes its own day; else it quotes an earlier one, and the year may be a later one
+    is_exact: bool  # true if a line quotes its own date; otherwise this is only a lower bound
 
 
 def quoted_year(log: ParsedLog) -> QuotedYear | None:
@@ -29,7 +29,7 @@ def quoted_year(log: ParsedLog) -> QuotedYear | None:
 
 
 def _years_of(log: ParsedLog, dates: list[tuple[int, int | None]] | list[tuple[int, int]]) -> Iterator[QuotedYear]:
-    """Yield the year by each date; they come with the index of their event."""
+    """Yield the year that each (event index, quoted date) pair implies."""
     days = {
         (time_us // DAY, date_us // DAY)
         for index, date_us in dates
@@ -45,7 +45,7 @@ def _year_of(line_us: int, date_us: int) -> QuotedYear:
 
 
 def year_in_first_lines(head: str) -> QuotedYear | None:
-    """Return the year by any message that quotes the day of its own line, as a web server's or the audit log's do."""
+    """Infer the year from a message that repeats the date of its line, as web servers and the audit log do."""
     for _, _, moment, message in timed_lines(head.split("\n")):
         if moment.dated:
             continue
@@ -57,9 +57,9 @@ def year_in_first_lines(head: str) -> QuotedYear | None:
 
 
 def year_beside_lines(log: ParsedLog, head: str) -> QuotedYear | None:
-    """Return the year by a date in the same text, such as the output of `date`, if it is within days of the last line."""
+    """Infer the year from another date in the text, such as `date` output, within a week of the last line."""
     latest_us = latest_undated(log)
-    if latest_us is None or log.input.bytes > len(head.encode()):  # a long log is no paste
+    if latest_us is None or log.input.bytes > len(head.encode()):  # only short texts can be pastes
         return None
     date_us = latest_date(head)
     if date_us is None or abs(in_nearest_year(latest_us, date_us) - date_us) > _NEARBY:

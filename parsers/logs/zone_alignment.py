@@ -1,4 +1,4 @@
-"""Finds nodes whose logs are in another zone than those of their peers, by the events that both logged."""
+"""Detects nodes that log in a different time zone than their peers, by comparing events that both logged."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Hashable, Iterable, Mapping
@@ -12,26 +12,26 @@ from parsers.logs.clock import zone_difference_s
 _SHARED_KINDS = frozenset(
     {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}
 )
-_MOST_REPEATS = 8  # of an event in the log of a node; one that is more frequent meets any time
-_FEWEST = 4  # events that can recur have to agree
+_MOST_REPEATS = 8  # per node; a more frequent event would match at any offset
+_FEWEST = 4  # recurring events that must agree on an offset
 _MOST_NODES = 64  # corosync supports half as many; logs of more hosts are not compared
 
 _Times = dict[tuple[bool, Hashable], list[int]]  # by whether an event is unique, and what happened
 
 
 class Alignment(NamedTuple):
-    """By how much the times of a node have to be moved."""
+    """The time shift that aligns a node's logs with a peer's."""
 
     node: str
-    peer: str  # with whose logs they agree then
+    peer: str  # the reference node
     shift_s: int
     shared: int  # events that both logged
 
 
 def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignment]:
-    """Return how to move those of the `movable` nodes that share events with a peer; most by 0 seconds.
+    """Return the shift, usually 0, for each `movable` node that shares events with a peer.
 
-    The other nodes stay, and so does the one that logged most where there are no others.
+    The other nodes are the reference; if all are movable, the node with the most events is.
     """
     times = _times_by_node(events)
     if len(times) > _MOST_NODES:
@@ -66,7 +66,7 @@ def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
 
 
 def _what_happened(event: Event) -> tuple[bool, Hashable]:
-    """Return whether an event happens only once, and what is the same in the lines of all nodes about it."""
+    """Return whether an event is unique, and a key that identifies it in the logs of all nodes."""
     if event.kind == "membership":  # corosync numbers its rings
         return "new membership (" in event.text, (event.kind, event.value)
     if event.kind == "attribute-changed":  # the value of last-failure is a time
@@ -76,14 +76,14 @@ def _what_happened(event: Event) -> tuple[bool, Hashable]:
     return False, (event.kind, event.node, event.value)
 
 
-def _difference(own: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) -> tuple[int, int] | None:
+def _difference(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) -> tuple[int, int] | None:
     """Return the seconds to add to a node's times, and how many events agree then; None if that is not clear."""
     votes: Counter[int] = Counter()
     unique: set[int] = set()
-    for key in own.keys() & peer.keys():
-        if max(len(own[key]), len(peer[key])) > _MOST_REPEATS:
+    for key in node_times.keys() & peer.keys():
+        if max(len(node_times[key]), len(peer[key])) > _MOST_REPEATS:
             continue
-        steps = [theirs - ours for ours in own[key] for theirs in peer[key]]
+        steps = [theirs - ours for ours in node_times[key] for theirs in peer[key]]
         if any(abs(step_us) <= UNIQUE_EVENT_SKEW_S * SECOND for step_us in steps):
             return 0, 1
         is_unique = key[0] and len(steps) == 1

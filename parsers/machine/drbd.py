@@ -30,7 +30,7 @@ def read_state(lines: Sequence[str], file: str) -> MachineFacts:
 
 def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     """Return a row for each peer.  DRBD 9 prints a resource, its volumes, and then each peer with its volumes."""
-    rows: list[DrbdConnection] = []  # a resource has a row without a state, from which those of its peers are made
+    rows: list[DrbdConnection] = []  # includes a stateless row per resource, the template for its peers' rows
     resource, host = None, None
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
@@ -51,7 +51,7 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
 
 
 def _with_volume(row: DrbdConnection, line: str, source: Source) -> DrbdConnection:
-    """Add a line about a volume.  On a terminal only the colour tells a client from a lost disk, so that needs client:no."""
+    """Add a volume line.  "Diskless" counts only with client:no, since an intentionally diskless client looks the same."""
     for name, value in _FIELD.findall(line):
         state = None if value in ("Diskless", "yes") else "Diskless" if value == "no" else value
         if name == "quorum" and value == "no":
@@ -69,7 +69,7 @@ def _replaces(field: str, known_state: str | None) -> bool:
 
 
 def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the resources and the common section; in which inner section an option stands differs between versions."""
+    """Return the resources and the common section; subsections are flattened, since they vary between versions."""
     sections: list[tuple[str | None, list[SystemSetting], Source]] = []
     options: list[SystemSetting] = []
     depth = 0
@@ -88,7 +88,7 @@ def _statements(lines: Sequence[str], file: str) -> Iterator[tuple[list[str], st
     """Yield the words before each brace or semicolon, that character, and its line."""
     words: list[str] = []
     for number, line in enumerate(lines, start=1):
-        for piece in () if line.startswith("==> ") else _PIECE.findall(line):  # a bundle names each file so
+        for piece in () if line.startswith("==> ") else _PIECE.findall(line):  # a bundle's file heading
             if piece in "{};":
                 yield words, piece, Source(file, number)
                 words = []

@@ -1,6 +1,6 @@
 """Reads the rules of a firewall: `nft list ruleset`, `iptables-save`, `iptables -S`, `iptables -vnxL` and firewalld's zones.
 
-A rule counts as blocking if it names only UDP ports or a host: of others it is not known whether they apply to the cluster.
+A rule counts as blocking only if its conditions are just UDP ports or a host; other rules may not apply to the cluster.
 Sources: nft(8), iptables(8), iptables-extensions(8).
 """
 
@@ -33,7 +33,7 @@ _PROTOCOLS = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp"}
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the rules that block the cluster's packets, the texts of all that decide on any, and what is closed by default."""
+    """Return the blocking rules, all rules with a verdict, and the tables that deny by default."""
     rules = list(_in_saved_form([_ANNOTATIONS.sub("", line[:_LONGEST]).strip() for line in lines]))
     return MachineFacts(
         blocking_rules=tuple(_blocking(rules, file)),
@@ -49,7 +49,7 @@ def read_zones(lines: Sequence[str], file: str) -> MachineFacts:
 
 
 def _in_saved_form(lines: Sequence[str]) -> Iterator[str]:
-    """Yield the lines, those of `iptables -vnxL` as `iptables -S` has them."""
+    """Yield the lines, converting `iptables -vnxL` output to the syntax of `iptables -S`."""
     chain = None
     for line in lines:
         if heading := _LISTED_CHAIN.match(line):

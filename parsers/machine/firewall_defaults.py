@@ -1,7 +1,7 @@
-"""Finds the firewalls that refuse whatever no rule accepts, and the UDP ports that they leave open.
+"""Finds default-deny firewalls, and the UDP ports that they leave open.
 
-A rule that is not understood counts as accepting, so that no port is called closed in doubt.
-Sources: nft(8), iptables(8), firewall-cmd(1); config/services/high-availability.xml of firewalld.
+A rule that is not understood counts as accepting, so that no port is wrongly reported as closed.  Sources: nft(8),
+iptables(8), firewall-cmd(1); config/services/high-availability.xml of firewalld.
 """
 
 import re
@@ -25,7 +25,7 @@ _NOT_FOR_NEW_UDP = when_used(
 _DESTINATION_PORTS = when_used(r"dports? (\{[\d, -]+\}|\d[\d,:-]*)")
 _ZONE = when_used(r"\S+(?: \(([a-z, ]+)\))?")
 _HIGH_AVAILABILITY = range(5404, 5413)
-# Those of the stock zones, and other common ones; a site's own service may open any port.
+# Common services that open no cluster port; any other service may open any port.
 _OTHER_SERVICES = {
     "ssh",
     "cockpit",
@@ -69,7 +69,7 @@ def _tables(rules: Sequence[str]) -> dict[str, _Chains]:
 
 
 def _reachable_rules(chains: _Chains, first: str) -> list[str]:
-    """Return the rules of a chain and of those to which it leads; all of the table if one of these is not shown."""
+    """Return the rules of a chain and of the chains it jumps to; all rules of the table if a target is missing."""
     reached, waiting = {first}, [first]
     while waiting:
         targets = {name for text, _ in chains[waiting.pop()] for name in _JUMP.findall(text)} - reached

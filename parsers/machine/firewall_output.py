@@ -1,4 +1,4 @@
-"""Reads the firewall rules that stop a node's own pings and TCP connections.
+"""Reads the firewall rules that block a node's outgoing pings and TCP connections.
 
 A rule counts only if all its conditions are understood, and no earlier rule may let the packets through.
 """

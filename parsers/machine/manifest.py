@@ -1,4 +1,4 @@
-"""Reads how collecting went: manifest.json of ha-report's bundles (docs/bundle.md)."""
+"""Reads the collection results in manifest.json of ha-report's bundles (docs/bundle.md)."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -9,7 +9,7 @@ from ha_report.incident.model.core import Source
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return each node's clock, and the commands that did not answer there; nothing of a damaged manifest."""
+    """Return each node's clock offset and timed-out commands; no facts if the manifest is damaged."""
     try:
         nodes = json.loads("\n".join(lines))["nodes"]
         return MachineFacts(nodes=tuple(_node(node, lines, file) for node in nodes))

@@ -1,7 +1,7 @@
 """Reads the variables of sbd (src/sbd.sysconfig), and `sbd -d DEVICE list` and `dump` (sbd-md.c).
 
-These show what each node was asked to do last, and the timeouts of a disk.  In sbd.txt of a bundle, the watchdogs of the
-node stand before them.
+These show what each node was asked to do last, and the timeouts of a disk.  In sbd.txt of a bundle, the watchdogs of
+the node appear before them.
 """
 
 from collections.abc import Sequence

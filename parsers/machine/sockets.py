@@ -12,7 +12,7 @@ _NETSTAT_PROCESS = when_used(r"\s(?P<pid>\d{1,9})/(?P<name>\S+)\s*$")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the ports on which processes listen; connections are no listeners."""
+    """Return the listening ports; established connections are ignored."""
     ports = (_port(line, Source(file, number)) for number, line in enumerate(lines, start=1) if _listens(line))
     return MachineFacts(ports=tuple(port for port in ports if port is not None))
 

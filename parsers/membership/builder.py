@@ -17,7 +17,7 @@ class StrippedLine(NamedTuple):
 
 
 class FactsBuilder:
-    """Facts under construction, with the place of each; `first` is that of the first line."""
+    """Collects membership facts and the source line of each; `first` is the file's first line."""
 
     def __init__(self, first: Source, stack: str | None) -> None:
         self.values: dict[str, Any] = {"source": first, "stack": stack}

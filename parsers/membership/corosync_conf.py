@@ -57,12 +57,12 @@ def read(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
         facts.set("nodes", tuple(map(_member, nodes)), nodes[0].source)
     if interfaces := [block for block in blocks if block.name == "totem.interface"]:
         facts.set("links", tuple(map(_link, interfaces, count())), interfaces[0].source)
-    _take_shared(blocks, facts)
+    _read_shared(blocks, facts)
     facts.values["settings"] = tuple(_settings(blocks))
 
 
 def _settings(blocks: Sequence[_Block]) -> Iterator[SystemSetting]:
-    """Yield all settings but the secret key; nodes and interfaces are numbered in their order."""
+    """Yield all settings but the secret key; nodes and interfaces are numbered in order."""
     numbers = {"nodelist.node": count(), "totem.interface": count(), "totem.interface.member": count()}
     for block in blocks:
         path = f"{block.name}.{next(numbers[block.name])}" if block.name in numbers else block.name
@@ -71,8 +71,8 @@ def _settings(blocks: Sequence[_Block]) -> Iterator[SystemSetting]:
                 yield SystemSetting(f"{path}.{name}", value, source)
 
 
-def _take_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
-    """Add the settings without which nodes do not understand each other; of several interfaces those of the first."""
+def _read_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
+    """Add the totem settings that must be equal on all nodes; with several interfaces, the first one counts."""
     shared: dict[str, str] = {}
     for block in blocks:
         for name, (value, source) in block.values.items():

@@ -57,7 +57,7 @@ DEVICE_ROW = when_used(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
 def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the links with their state, for each node if the output has it."""
     links: list[ClusterLink] = []
-    name, address, peer = "", None, None  # in the headings above the present line
+    name, address, peer = "", None, None  # in the headings above the current line
     for source, text in lines:
         if found := _LOCAL.fullmatch(text):
             facts.set("local_id", int(found["id"]), source)

@@ -19,7 +19,7 @@ from ha_report.incident.model.configuration import Version, VersionFacts
 from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
 
-LONGEST = 1000  # characters of a line; real lines with versions have some hundred
+LONGEST = 1000  # characters of a line; real lines with versions have a few hundred
 
 _VERSION = r"(?P<version>[0-9][\w.+:~^-]*)"
 _NAME = r"(?P<name>[A-Za-z][\w.+-]*)"

@@ -1,6 +1,7 @@
 """Reads ifconfig's output, in the older wording (net-tools 1.60, until 2012) and the newer (2.10).
 
-Only names of fields are translated, not the flags nor the order: see po/ of net-tools.  A mask or prefix is known by its value.
+Locales translate only the field names, not the flags or their order (see po/ in net-tools).  So masks and prefixes are
+recognised by their values.
 """
 
 import re
@@ -38,7 +39,7 @@ _SCOPES = {
 
 
 class IfconfigReader:
-    """Reads lines in their order, and remembers the interface."""
+    """Reads lines in order, and remembers the interface."""
 
     _name: str | None = None  # as ifconfig prints it: "eth0:0" is an address of eth0
 
@@ -80,7 +81,7 @@ def _address(text: str, source: Source, name: str) -> Iterator[Address]:
 
 
 def prefix_of(mask: str) -> int | None:
-    """Return the prefix length of a netmask such as 255.255.255.0; None if it is no netmask."""
+    """Return the prefix length of a netmask such as 255.255.255.0; None if it is not a netmask."""
     parts = mask.split(".")
     if len(parts) != 4 or not all(re.fullmatch(r"[0-9]{1,3}", part) and int(part) < 256 for part in parts):  # noqa: PLR2004 - bytes
         return None

@@ -63,7 +63,7 @@ Row = Address | Interface | Neighbour | Route
 
 
 class IpReader:
-    """Reads lines in their order, and remembers the interface and the route."""
+    """Reads lines in order, and remembers the interface and the route."""
 
     _name: str | None = None  # of the interface in the line above
     _destination: str | None = None  # of the route to which next hops on the lines below belong

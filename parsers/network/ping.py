@@ -5,8 +5,8 @@
     64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=2.87 ms
     20 packets transmitted, 19 received, 5% packet loss, time 19022ms
 
-If a number is missing between two adjacent lines, that ping got no reply.  If other text stands between them, lines may
-have been left out, and the missing numbers prove nothing.  Sources: ping of iputils (2002 on), busybox, BSD.
+If a number is missing between two adjacent lines, that ping got no reply.  If other text appears between them, lines
+may have been left out, and the missing numbers prove nothing.  Sources: ping of iputils (2002 on), busybox, BSD.
 """
 
 import re
@@ -19,8 +19,8 @@ from ha_report.incident.model.core import Source
 
 LATE_FACTOR = 10  # a reply is late if it takes this many times as long as the median
 LATE_MS = 1.0  # and at least this long, as a busy processor explains shorter delays
-FEWEST_FOR_LATE = 3  # replies with a time; of fewer, none counts as late
-MOST_LOST = 100_000  # missing numbers that are kept of one run, as a damaged file may contain any number
+FEWEST_FOR_LATE = 3  # with fewer timed replies, none counts as late
+MOST_LOST = 100_000  # lost sequence numbers kept per run, since a damaged file may contain any number
 _WRAP = 1 << 16  # the sequence number has 16 bits
 
 _HEAD = when_used(r"PING6? ?(?P<name>[^\s(]+?):?(?: ?\((?P<address>[^()\s]+)\))?(?P<rest>:? .*)?")
@@ -117,7 +117,7 @@ def _late(replies: list[Reply]) -> Iterator[Reply]:
 
 
 class PingReader:
-    """Reads lines in their order; they belong to the last of `runs`."""
+    """Reads lines in order; they belong to the last of `runs`."""
 
     def __init__(self) -> None:
         self.runs: list[_Run] = []

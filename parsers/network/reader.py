@@ -32,13 +32,13 @@ _INTERFACE = when_used(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
 _WHOLE_END = when_used(r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none")
 _BEGUN = when_used(
     r"\d+(?::|$)|(?:l|li|lin|i|in|ine|v|va|val|vali|valid_?|valid_l)$|link|valid_lf|inet(?!.* scope \w)"
-)  # lines
+)  # the start of a truncated line
 
 _Merged = TypeVar("_Merged", Interface, Address)
 
 
 def read(lines: Sequence[str], file: str) -> NetworkFacts:
-    """Return the network facts in the lines; unknown lines are undecoded between known ones, and else ignored."""
+    """Return the network facts; unknown lines count as undecoded only if they are between known ones."""
     ifconfig, ip, ping = IfconfigReader(), IpReader(), PingReader()
     rows: list[Row] = []
     undecoded: list[Source] = []
@@ -68,7 +68,7 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
 
 
 def is_cut(text: str) -> bool:
-    """Return whether an output of `ip addr` ends where it cannot: before an interface's link line, or before the lifetimes."""
+    """Return whether `ip addr` output is truncated: it ends before a link line or before the address lifetimes."""
     before, _, last = text.rstrip().rpartition("\n")
     last = last.strip()
     if _WHOLE_END.fullmatch(last) or not _INTERFACE.search(f"{before}\n{last}"):

@@ -31,11 +31,11 @@ def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction
 
 
 def _without_padding(line: StatusLine) -> list[StatusLine]:
-    """Return the parts of a line between which a terminal filled up its width; mostly this is the line itself."""
+    """Split a line where a terminal padded it with blanks; usually there is only one part."""
     texts = _PADDING.split(line.bare, maxsplit=MOST_PARTS - 1)
     if len(texts) == 1:
         return [line]
-    return [line._replace(bare=text, indent=0 if place else line.indent, joint="") for place, text in enumerate(texts)]
+    return [line._replace(bare=text, indent=0 if index else line.indent, joint="") for index, text in enumerate(texts)]
 
 
 def _most_complete(parts: Sequence[StatusLine]) -> FailedAction | None:
@@ -58,8 +58,8 @@ def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int
 def _joined_texts(parts: Sequence[StatusLine]) -> Iterator[str]:
     """Yield the lines joined in every way, the most likely first."""
     orders = [_joints(part, after) for part, after in itertools.pairwise(parts)]
-    for joints in itertools.product(*orders):
-        yield parts[0].bare + "".join(joint + part.bare for joint, part in zip(joints, parts[1:], strict=True))
+    for separators in itertools.product(*orders):
+        yield parts[0].bare + "".join(joint + part.bare for joint, part in zip(separators, parts[1:], strict=True))
 
 
 def _joints(part: StatusLine, after: StatusLine) -> tuple[str, str]:

@@ -91,7 +91,7 @@ class FailedAction(NamedTuple):
 
     @property
     def completeness(self) -> int:
-        """How many fields are present and valid: the right way to join an entry's lines gives the most."""
+        """The number of valid fields; the correct way to join an entry's lines gives the highest."""
         present = sum(value is not None for value in self) + self.whole
         valid = ((self.status or "").lower() in STATUS_WORDS, read_time(self.time, timezone.utc) is not None)
         return present + sum(valid)

@@ -26,12 +26,12 @@ _ENDED = {"failed": "failed", "successful": "OK", "success": "OK"}
 
 
 def is_entry(text: str) -> bool:
-    """Say whether a line begins the result of a fencing."""
+    """Return whether a line begins the result of a fencing."""
     return _ENTRY.match(text) is not None
 
 
 def take_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
-    """Return the fencing results in the entry at `position`, and how many lines it takes: 0 if it is no entry."""
+    """Return the fencing results in the entry at `position`, and how many lines it takes: 0 if it is not an entry."""
     text, taken = lines[position].bare, 1
     while position + taken < len(lines) and _SECOND_LINE.match(lines[position + taken].bare):
         text, taken = f"{text} {lines[position + taken].bare}", taken + 1

@@ -36,7 +36,7 @@ class StatusHeader:
     quorum: bool | None = None
     version: str | None = None
     time_us: int | None = None
-    instances: int | None = None  # of resources, as configured
+    instances: int | None = None  # the number of configured resource instances
 
     def facts(self) -> ClusterFacts:
         """Return the facts about the cluster as a whole."""
@@ -52,7 +52,7 @@ class StatusHeader:
             return _KNOWN.fullmatch(bare) is not None
         value = (found["value"] or "").strip()
         if found["name"] == "Current DC":
-            self._take_dc(value)
+            self._read_dc(value)
         elif found["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
         elif found["name"] == "Stack" and value:
@@ -63,7 +63,7 @@ class StatusHeader:
             self.name = value
         return True
 
-    def _take_dc(self, value: str) -> None:
+    def _read_dc(self, value: str) -> None:
         name = value.partition(" ")[0]
         self.dc = None if name in ("", "NONE") else name
         if found := _DC_VERSION.search(value):
@@ -73,5 +73,5 @@ class StatusHeader:
 
 
 def begins_snapshot(bare: str) -> bool:
-    """Return whether a line stands only at the top of an output, so that a new snapshot begins with it."""
+    """Return whether a line appears only at the top of an output, so that a new snapshot begins with it."""
     return _BEGINNING.match(bare) is not None

@@ -63,7 +63,7 @@ def read_operation(bare: str) -> dict[str, str] | None:
 def failure_in_history(
     fields: Mapping[str, str], node: str, resource: str, zone: tzinfo, source: Source
 ) -> OperationRecord | None:
-    """Return the record of an operation that failed whatever result was expected: histories do not contain that one.
+    """Return the record of an operation that certainly failed; histories do not show the expected result.
 
     "Not running" is the right result of a monitor on a stopped resource.  Times without a zone are in `zone`.
     """

@@ -42,7 +42,7 @@ _STATE = when_used(
 _HEADING = when_used(r"Node:? (?P<name>\S+?)(?: \([^()]*\))?:?(?: +\w+=\S+)?")
 
 
-_IDS = when_used(r" \(\d+\)")  # behind the names in `pcs status --full`
+_IDS = when_used(r" \(\d+\)")  # after the names in `pcs status --full`
 
 
 class NodeFlags(NamedTuple):
@@ -71,7 +71,7 @@ class NodeFlags(NamedTuple):
 
 
 def read_list(bare: str) -> list[NodeState] | None:
-    """Read `Online: [ a b ]`; None if the line is no list of nodes."""
+    """Read `Online: [ a b ]`; None if the line is not a list of nodes."""
     found = _LIST.fullmatch(bare)
     kind = _LISTS.get(found["kind"].lower()) if found else None
     return _nodes(found["names"], *kind) if found and kind else None

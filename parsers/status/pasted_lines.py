@@ -56,7 +56,7 @@ class StatusLine(NamedTuple):
 
 
 def has_control_characters(text: str) -> bool:
-    """Return whether a text contains colours or other control characters, which may stand inside words."""
+    """Return whether a text contains colours or other control characters, which may appear inside words."""
     return _CONTROL.search(text) is not None or ("^[" in text and _ESCAPES_AND_CONTROL.search(text) is not None)
 
 

@@ -25,7 +25,7 @@ DURATION = when_used(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
 
 
 def read_time(text: str | None, zone: tzinfo) -> int | None:
-    """Return microseconds since 1970, or None if `text` is no time; `zone` is for a time that names none."""
+    """Return microseconds since 1970, or None if `text` is not a time; `zone` is for a time that names none."""
     match = ANY_TIME.match(text or "")
     if match is None:
         return None
@@ -43,7 +43,7 @@ def epoch_us(text: str | None) -> int | None:
 
 
 def duration_ms(text: str | None) -> int | None:
-    """Return the milliseconds of "1m40s", "10s", "4.908s", "35ms", "10min"; None if `text` is no duration."""
+    """Return the milliseconds of "1m40s", "10s", "4.908s", "35ms", "10min"; None if `text` is not a duration."""
     if not text or not DURATION.sub("", text + " ").isspace():
         return None
     return round(sum(float(number) * UNIT_MS[unit] for number, unit in DURATION.findall(text)))

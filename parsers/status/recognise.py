@@ -14,7 +14,7 @@ from parsers.status.fencing import is_entry
 from parsers.status.pasted_lines import AGENT, has_control_characters, restored
 from parsers.status.sections import HEADINGS, StatusSection, section_of
 
-# Texts of which every line of a kind contains one, in lower case.  Two kinds are needed.
+# Lower-case substrings that indicate each kind of status line.  Two different kinds must occur.
 _HINTS = {
     "dc": ("current dc: ",),
     "nodes": ("online: [", "offline: [", "online : [", "offline : ["),
@@ -56,7 +56,7 @@ def has_hints(text: str) -> bool:
     seen: set[str] = set()
     for hint, _, end in find(lower):
         kind = kinds[hint]
-        # A heading stands alone on its line.
+        # A heading appears alone on its line.
         if kind is None or (kind == _HEADING and not lower[end : end + 200].partition("\n")[0].strip()):
             return True
         seen.update({kind} - {_HEADING})

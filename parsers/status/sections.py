@@ -18,7 +18,7 @@ class StatusSection(Enum):
     FENCING = auto()
     WARNINGS = auto()  # of pcs: sentences, up to the next blank line
     OTHER = auto()  # bans, tickets, daemons: not kept in the snapshot
-    FORECAST = auto()  # not the present state: what crm_simulate plans and expects, or `pcs config`
+    FORECAST = auto()  # not the current state: what crm_simulate plans and expects, or `pcs config`
 
 
 _HEADINGS = {
@@ -71,6 +71,6 @@ def section_of(bare: str) -> StatusSection | None:
 
 
 def is_known(section: StatusSection | None, bare: str) -> bool:
-    """Return whether a line is one of those in its section that are not kept."""
+    """Return whether a line is expected in its section, but ignored."""
     pattern = _KNOWN.get(section) if section else None
     return pattern is not None and pattern.fullmatch(bare) is not None

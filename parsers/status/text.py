@@ -22,7 +22,7 @@ from parsers.status.sections import StatusSection, is_known, section_of
 
 FORMAT = "crm_mon-text"
 
-# Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is no heading.
+# Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is not a heading.
 _PROMPT = when_used(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = when_used(r"[A-Z][A-Za-z /-]+:")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
@@ -41,10 +41,10 @@ class SnapshotReader:
     def __init__(self, file: str, zone: tzinfo) -> None:
         self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, StatusHeader()
         self.earlier: list[Snapshot] = []  # nodes in the outputs before the last one
-        self.newest: Snapshot | None = None  # of those outputs, by the time that they state
+        self.newest: Snapshot | None = None  # the latest of the earlier outputs, by its timestamp
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
         self._section: StatusSection | None = None  # None: no line of crm_mon yet
-        self._node: str | None = None  # in the heading above the present line
+        self._node: str | None = None  # in the heading above the current line
         self._resource: str | None = None  # to which the operations in a history belong
         self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
         self._last_parent: Parent | None = None  # for text that lost its indentation
@@ -75,19 +75,21 @@ class SnapshotReader:
                 self.snapshot.fencings += results
                 return taken
         if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.begins):
-            return self._take_entry(lines, position)
+            return self._read_entry(lines, position)
         self._count_line(line, known=self._read_line(line))
         return 1
 
     def is_cut_off(self) -> bool:
-        """Say whether the output ends before it has listed the resources that its summary counts."""
+        """Return whether the output ends before it has listed the resources that its summary counts."""
         snapshot = self.snapshot
         if (
             self._section not in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
             or self._listing == "part"
         ):
             return False
-        listed = len(snapshot.resources) + sum("guest" in node.roles for node in snapshot.nodes)  # its connection
+        listed = len(snapshot.resources) + sum(
+            "guest" in node.roles for node in snapshot.nodes
+        )  # each guest has a hidden connection resource
         return (self._listing == "all" or not snapshot.resources) and listed < (self.header.instances or 0)
 
     def _end_paragraph(self) -> None:
@@ -130,7 +132,7 @@ class SnapshotReader:
         elif self._section is not None:
             self.snapshot.undecoded.append(self._source(line))
 
-    def _take_entry(self, lines: Sequence[StatusLine], position: int) -> int:
+    def _read_entry(self, lines: Sequence[StatusLine], position: int) -> int:
         failure, taken = take_entry(lines, position)
         line = lines[position]
         if failure is None:
@@ -145,24 +147,24 @@ class SnapshotReader:
         """Read a line by its section, or else by its own words; return whether it is known."""
         if self._section is StatusSection.WARNINGS:
             return True
-        if self._section is StatusSection.ATTRIBUTES and self._take_attribute(line):
+        if self._section is StatusSection.ATTRIBUTES and self._read_attribute(line):
             return True
-        if self._section is StatusSection.HISTORY and self._take_history(line):
+        if self._section is StatusSection.HISTORY and self._read_history(line):
             return True
         return (
-            self._take_header(line)
-            or self._take_nodes(line)
-            or self._take_resources(line)
+            self._read_header(line)
+            or self._read_nodes(line)
+            or self._read_resources(line)
             or is_known(self._section, line.bare)
         )
 
-    def _take_header(self, line: StatusLine) -> bool:
+    def _read_header(self, line: StatusLine) -> bool:
         if not self.header.take(line.bare, self.zone):
             return False
         self._section = self._section or StatusSection.HEADER
         return True
 
-    def _take_nodes(self, line: StatusLine) -> bool:
+    def _read_nodes(self, line: StatusLine) -> bool:
         states = nodes.read_list(line.bare)
         if states is None and self._section is StatusSection.NODES:
             states = nodes.read_bare_list(line.bare)
@@ -179,7 +181,7 @@ class SnapshotReader:
         self._section, self._node = StatusSection.NODES, heading
         self._parents.clear()
 
-    def _take_resources(self, line: StatusLine) -> bool:
+    def _read_resources(self, line: StatusLine) -> bool:
         while self._parents and self._parents[-1].indent >= line.indent:
             self._parents.pop()
         parent = resources.read_parent(line.bare, line.indent, self._parents[-1] if self._parents else None)
@@ -188,15 +190,15 @@ class SnapshotReader:
             self._last_parent = parent
             self._section = StatusSection.RESOURCES if self._node is None else self._section
             return True
-        return self._take_members(line) or self._take_resource(line)
+        return self._read_members(line) or self._read_resource(line)
 
-    def _take_members(self, line: StatusLine) -> bool:
+    def _read_members(self, line: StatusLine) -> bool:
         parent = self._parents[-1] if self._parents else self._last_parent
         states = resources.read_members(line.bare, parent) if parent else None
         self.snapshot.resources += states or []
         return states is not None
 
-    def _take_resource(self, line: StatusLine) -> bool:
+    def _read_resource(self, line: StatusLine) -> bool:
         states = resources.read_resource(line.bare, self._parent_of(line), self._node)
         if states is None:
             return resources.is_known(line.bare) or line.bare == "Resources:"
@@ -211,8 +213,8 @@ class SnapshotReader:
         name = line.bare.split(maxsplit=1)[0].partition(":")[0]
         return self._last_parent if self._last_parent and self._last_parent.child == name else None
 
-    def _take_attribute(self, line: StatusLine) -> bool:
-        if self._take_heading(line):
+    def _read_attribute(self, line: StatusLine) -> bool:
+        if self._read_heading(line):
             return True
         pair = crm_mon_history.read_attribute(line.bare) if self._node else None
         if pair is None or self._node is None:
@@ -220,7 +222,7 @@ class SnapshotReader:
         self.snapshot.attributes[self._node][pair[0]] = pair[1]
         return True
 
-    def _take_heading(self, line: StatusLine) -> bool:
+    def _read_heading(self, line: StatusLine) -> bool:
         """Read the node in the heading above attributes or a history."""
         guests = {node.name for node in self.snapshot.nodes if "guest" in node.roles}
         node = nodes.read_heading(line.bare, guests)
@@ -231,8 +233,8 @@ class SnapshotReader:
             self.snapshot.attributes.setdefault(node, {})
         return True
 
-    def _take_history(self, line: StatusLine) -> bool:
-        if self._take_heading(line) or self._node is None:
+    def _read_history(self, line: StatusLine) -> bool:
+        if self._read_heading(line) or self._node is None:
             return self._node is not None
         if summary := crm_mon_history.read_summary(line.bare, self._node):
             self._resource, fail_counts = summary
@@ -250,7 +252,7 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
-    """Return the newest snapshot in the lines, after those in which another node contradicts it."""
+    """Return any earlier snapshots that contradict the newest one, followed by the newest."""
     reader = SnapshotReader(file, zone)
     printed = restored(lines)
     position = 0

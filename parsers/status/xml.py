@@ -52,8 +52,8 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
 
 
 def _below(root: XmlElement, section: str, tag: str) -> Iterator[XmlElement]:
-    holder = root.find(section)
-    return holder.findall(tag) if holder else iter(())
+    parent = root.find(section)
+    return parent.findall(tag) if parent else iter(())
 
 
 def _flag(element: XmlElement, name: str) -> bool | None:

@@ -3,7 +3,8 @@
     -1 cab8f8d36ae644ba989986472f0ad271 Mon 2026-11-23 01:38:53 UTC Mon 2026-11-23 02:03:36 UTC
     reboot   system boot  6.1.0-18-amd64   Mon Nov 23 01:38:53 2026 - Mon Nov 23 02:03:36 2026  (00:24)
 
-Sources: --list-boots of journalctl(1); last(1); kernel/panic.c of Linux.  kdump names its folder after the time of the dump.
+Sources: --list-boots of journalctl(1); last(1); kernel/panic.c of Linux.  kdump names its directory after the time of
+the dump.
 """
 
 from collections.abc import Iterator, Sequence
@@ -56,20 +57,20 @@ def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
 
 def panics(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the panics in what kdump or pstore saved."""
-    begins = [place for place, line in enumerate(lines) if not place or line.startswith((_WRITTEN, _TITLE))]
+    begins = [index for index, line in enumerate(lines) if not index or line.startswith((_WRITTEN, _TITLE))]
     found = (panic for begin, end in pairwise([*begins, len(lines)]) for panic in _panic(lines, begin, end, file, time))
     return SystemFacts(panics=tuple(found))
 
 
 def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime) -> Iterator[Panic]:
     """Yield the panic of one dump.  With kdump, an oops starts the dump before the kernel has printed that it panics."""
-    places = range(max(begin, end - _REPORT), end)
+    report_lines = range(max(begin, end - _REPORT), end)
     stated, fault, module = (
         next(((match[1].strip(), Source(file, at + 1)) for at in within if (match := regex.search(lines[at]))), None)
-        for regex, within in ((_PANIC, range(begin, end)), (_FAULT, places), (_MODULE, places))
+        for regex, within in ((_PANIC, range(begin, end)), (_FAULT, report_lines), (_MODULE, report_lines))
     )
     if reason := stated or fault:
-        sources = tuple(dict.fromkeys(each[1] for each in (stated, fault, module) if each))
+        sources = tuple(dict.fromkeys(hit[1] for hit in (stated, fault, module) if hit))
         yield Panic(_saved_us(lines[begin], file, time), reason[0], module[0] if module else None, sources)
 
 

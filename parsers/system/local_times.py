@@ -1,4 +1,4 @@
-"""Makes instants of the times in files that are read as a whole, which often lack the zone and at times the year."""
+"""Converts times in system files to UTC; they often lack the zone, and sometimes the year."""
 
 from datetime import tzinfo
 
@@ -8,7 +8,7 @@ from parsers.logs.formats import LogTimestamp
 
 
 class NodeTime:
-    """The zone of a node, and when its files were gathered by its own clock."""
+    """The zone of a node, and when its files were collected by its own clock."""
 
     def __init__(self, zone: tzinfo, collected_us: int) -> None:
         self.zone = zone
@@ -16,7 +16,7 @@ class NodeTime:
         self._cached = CachedZone(zone)
 
     def instant(self, stamp: LogTimestamp | None) -> int | None:
-        """Return the instant of a time; without a year, it is the latest one before the files were gathered."""
+        """Return the instant of a time; without a year, it is the latest one before the files were collected."""
         if stamp is None:
             return None
         if stamp.offset_s is not None and stamp.year:

@@ -87,8 +87,8 @@ def _dnf(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]
             time_us = time.instant(parse_stamp(when, offset=offset_s(zone)))
             waiting[name] = len(changes)
             changes.append(_of_rpm(time_us, verb, name, version, source))
-        elif (place := waiting.pop(name, None)) is not None and changes[place].action == verb.lower():
-            changes[place] = changes[place]._replace(old_version=version)
+        elif (index := waiting.pop(name, None)) is not None and changes[index].action == verb.lower():
+            changes[index] = changes[index]._replace(old_version=version)
     return changes
 
 
@@ -132,9 +132,9 @@ def _replaced(time_us: int | None, name: str, old: str | None, new: str, source:
     return PackageChange(time_us, "downgraded" if _is_older(new, old) else "upgraded", name, old, new, source)
 
 
-def _is_older(one: str, other: str) -> bool:
+def _is_older(version: str, other: str) -> bool:
     """Compare versions as dpkg does: epoch, version and revision, each as texts and numbers in turn."""
-    for ours, theirs in zip(_fields(one), _fields(other), strict=True):
+    for ours, theirs in zip(_fields(version), _fields(other), strict=True):
         for parts in zip_longest(_PART.findall(ours), _PART.findall(theirs), fillvalue=("", "")):
             left, right = (([*map(_rank, text), 0], int(number or 0)) for text, number in parts)
             if left != right:

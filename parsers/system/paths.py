@@ -18,14 +18,14 @@ _LISTED = when_used(
     rf" *(?:[\d.,]+[KMGT]? +)?{_MODE}[.+]? +\d+ +(?P<owner>\S+) +(?P<group>\S+) +(?:(?:\?|\w+:\S+) +)?(?:\d+, +)?[\d.,]+[KMGT]? "
     r"(?:[A-Z][a-z]{2} [ \d]\d [ \d][\d:]{4}|\d{4}-\d\d-\d\d \d\d:\d\d) (?P<name>.+)"
 )
-_MOST_LISTED = 5000  # paths of one file; the folder of a database can have millions
+_MOST_LISTED = 5000  # paths of one file; the directory of a database can have millions
 _KINDS = {"-": "file", "d": "directory", "b": "block device", "s": "socket"}
 _NO_NAME = "UNKNOWN"  # of stat(1)
 _SPECIAL_BITS = {3: 0o4000, 6: 0o2000, 9: 0o1000}  # by their place in "drwxr-xr-x"
 
 
 def read(lines: Sequence[str], file: str) -> SystemFacts:
-    """Return each path that exists or is missing once; those that could not be looked at have no row."""
+    """Return one status for each existing or missing path; paths that could not be examined are omitted."""
     return SystemFacts(paths=tuple({row.path: row for row in _collected(lines, file)}.values()))
 
 
@@ -64,6 +64,6 @@ def _collected(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
 
 
 def _existing(path: str, mode: str, source: Source) -> PathStatus:
-    bits = sum(1 << (9 - place) for place in range(1, 10) if mode[place] not in "-ST")
-    bits += sum(bit for place, bit in _SPECIAL_BITS.items() if mode[place] in "sStT")
+    bits = sum(1 << (9 - index) for index in range(1, 10) if mode[index] not in "-ST")
+    bits += sum(bit for index, bit in _SPECIAL_BITS.items() if mode[index] in "sStT")
     return PathStatus(path, exists=True, source=source, kind=_KINDS.get(mode[0], "other"), mode=bits)

@@ -18,7 +18,7 @@ _NEED = when_used(r"([a-z-]+)\t([^\t]+)\t(\S.*)")
 _OF_ID = "id\t-\t"
 _GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
 _ENTRY = when_used(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
-_OF_GROUP, _OF_PASSWD = 4, 7  # fields
+_OF_GROUP, _OF_PASSWD = 4, 7  # in a line of /etc/group and of /etc/passwd
 _AGENT = when_used(r"([a-z]+:\S+) (installed|missing)")
 _ATTRIBUTE = when_used(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
 _TRUE = ("1", "true", "yes")
@@ -70,7 +70,7 @@ def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def agents(lines: Sequence[str], file: str) -> SystemFacts:
-    """Return the agents; meta-data that did not come to its end is none."""
+    """Return the agents; truncated meta-data is ignored."""
     found: list[Agent] = []
     elements: list[_Element] = []
     for number, line in enumerate(lines, start=1):

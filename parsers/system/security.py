@@ -13,7 +13,7 @@ from ha_report.times import SECOND
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 
-_MOST_DENIALS = 5000  # of a file, its last ones
+_MOST_DENIALS = 5000  # per file; the latest are kept
 _LONGEST = 2000  # characters of a line
 _SELINUX = when_used(r"(?:Current mode|SELinux status): +(enforcing|permissive|disabled)")
 _APPARMOR = when_used(r"apparmor module is (loaded|disabled)\.")

@@ -1,4 +1,4 @@
-"""Reads what the collector prints of the services' files: the text of their configurations, and who owns their data."""
+"""Reads the collected service files: their configuration, and the ownership of their data."""
 
 from collections.abc import Iterator, Sequence
 
@@ -17,7 +17,7 @@ _ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(
 
 def _sections(lines: Sequence[str]) -> Iterator[tuple[str, int, Sequence[str]]]:
     """Yield each path with the number of its heading's line, and the lines below that."""
-    starts = [place for place, line in enumerate(lines) if line.startswith(_HEADING)]
+    starts = [index for index, line in enumerate(lines) if line.startswith(_HEADING)]
     for start, end in zip(starts, [*starts[1:], len(lines)], strict=False):
         path = lines[start].removeprefix(_HEADING).rstrip()
         if path.startswith("/") and " (not gathered: " not in path:
@@ -25,7 +25,7 @@ def _sections(lines: Sequence[str]) -> Iterator[tuple[str, int, Sequence[str]]]:
 
 
 def configurations(lines: Sequence[str], file: str) -> SystemFacts:
-    """Read service_config.txt, in which the line N of a file stands N lines below its name."""
+    """Read service_config.txt, in which the line N of a file appears N lines below its name."""
     files = [
         ConfigFile(
             line.removeprefix(_HEADING).removesuffix(_PROTECTED),
@@ -71,7 +71,7 @@ def copied_configuration(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def data_folders(lines: Sequence[str], file: str) -> SystemFacts:
-    """Read data_folders.txt, which counts the entries of each folder by mode, owner and group."""
+    """Read data_folders.txt, which counts the entries of each directory by mode, owner and group."""
     rows = []
     for path, heading, texts in _sections(lines):
         for number, text in enumerate(texts, heading + 1):

@@ -23,7 +23,7 @@ _RAN = when_used(r"(?P<user>[^\s:;]+) : +(?:HOST|TTY|CHROOT|PWD)=.*? ; COMMAND=(
 
 
 def thinned(lines: Lines) -> Lines:
-    """Return at most MOST lines: first those of commands that were typed at a terminal, and of each kind the latest."""
+    """Keep at most MAX_COMMANDS lines, preferring commands typed at a terminal, and then the latest."""
     if len(lines) <= MOST:
         return lines
     return sorted(sorted(lines, key=lambda line: "TTY=" in line[1] and "TTY=unknown" not in line[1])[-MOST:])
@@ -40,6 +40,6 @@ def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Ite
     reader = LineReader()
     for number, text in lines:
         line = reader.read(plain(text))
-        if line.program in ("sudo", "sudo-rs") and (ran := _RAN.match(line.message)):
-            command = without_private_arguments(ran["command"])
-            yield line.host, SudoCommand(time.instant(line.stamp), ran["user"], command, Source(file, number))
+        if line.program in ("sudo", "sudo-rs") and (entry := _RAN.match(line.message)):
+            command = without_private_arguments(entry["command"])
+            yield line.host, SudoCommand(time.instant(line.stamp), entry["user"], command, Source(file, number))

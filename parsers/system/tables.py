@@ -87,7 +87,7 @@ def _is_mount_point(word: str) -> bool:
 
 
 def packages(versions: VersionFacts) -> SystemFacts:
-    """Return the installed packages, if a list has them all."""
+    """Return the installed packages, if the list is complete rather than limited to cluster packages."""
     if versions.packages.keys().isdisjoint(_ON_EVERY_NODE):
         return SystemFacts()
     return SystemFacts(packages=tuple(SystemSetting(name, *version) for name, version in versions.packages.items()))
@@ -107,7 +107,7 @@ def unit_files(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
-    """Return the settings of lvm.conf.  A text loses its quotes; a list is written as `["a", "b"]`."""
+    """Return the settings of lvm.conf.  Strings are unquoted, and lists are formatted as `["a", "b"]`."""
     text, sections, found = "\n".join(lines), list[str](), []
     number, counted = 1, 0
     for match in _LVM.finditer(text):

@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemFacts, SystemSetting, UnitSetting
 
-# Those that should be equal on all nodes: not the state, nor the limits that systemd derives from the size of the memory.
+# Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
 _COMPARED = when_used(
     r"DropInPaths|User|Group|Type|Restart|Timeout(?:Start|Stop)USec|Limit(?:NOFILE|AS|FSIZE)|Memory(?:Max|High|Limit)"
     r"|Protect(?:System|Home)|Private(?:Tmp|Devices|Network)|(?:ReadOnly|ReadWrite|Inaccessible)(?:Paths|Directories)"
@@ -70,10 +70,10 @@ def _lines_of_units(lines: Sequence[str], path: str) -> Iterator[tuple[str, int,
             yield path, number, line
 
 
-def _assignments(lines: Sequence[str], file: str, own_path: str) -> Iterator[UnitSetting]:
+def _assignments(lines: Sequence[str], file: str, unit_path: str) -> Iterator[UnitSetting]:
     """Yield the assignments in unit files; a backslash continues one in the next line."""
     text, first, last_path = "", 0, ""
-    for path, number, line in _lines_of_units(lines, own_path):
+    for path, number, line in _lines_of_units(lines, unit_path):
         if path != last_path:
             text, last_path = "", path
         text, first = f"{text}{line.strip()}"[:_LONGEST], first if text else number

@@ -9,8 +9,8 @@ import time
 from ha_report.files.safe_regex import when_used
 from ha_report.times import SECOND
 
-# Numbers of the months, by their short names as C's strftime %b writes them: `abmon` of glibc's localedata/locales.  Three
-# names mean other months in Croatian than in Polish and Czech (lip, srp, lis); they are taken for those.
+# Month numbers by abbreviation, as strftime's %b writes them (`abmon` in glibc's localedata/locales).  For lip, srp and
+# lis, which mean other months in Croatian, the Polish and Czech meaning is used.
 MONTHS = {
     name: number
     for number, names in enumerate(
@@ -33,7 +33,8 @@ MONTHS = {
     for name in (*names.split(), f"{number}月", f"{number}월", f"Th{number:02}", f"Thg {number}")
 }
 
-# The look-behind for the start of a word stands after its first character: so the search can jump to the next such character.
+# The look-behind for the start of a word appears after its first character: so the search can jump to the next such
+# character.
 _CTIME = when_used(
     r"([A-Z](?<!\w[A-Z])[a-z]{2}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?: ([AP])M)?(?: ([A-Z]{3,5}))? ((?:19|20)\d\d)\b"
 )
@@ -78,7 +79,7 @@ def utc_offset(text: str) -> int | None:
 
 
 def end_of_journal(text: str) -> tuple[int | None, int | None]:
-    """Return the naive time and the seconds east of UTC of the journal's last entry, as journalctl names it above its lines."""
+    """Return the naive time and UTC offset of the journal's last entry, from journalctl's header line."""
     found = _JOURNAL.search(text) if "-- " in text else None
     if found is None:
         return None, None
@@ -112,7 +113,7 @@ def _hour(hour: str, half: str) -> int:
 
 def _naive(*parts: str | int) -> int:
     year, month, day, hour, minute, second = (int(part) for part in parts)
-    month, day = min(max(month, 1), 12), min(max(day, 1), 28 if month == 2 else 30)  # noqa: PLR2004 - a day more or less dates a year as well
+    month, day = min(max(month, 1), 12), min(max(day, 1), 28 if month == 2 else 30)  # noqa: PLR2004 - the exact day does not matter for finding the year
     return calendar.timegm((year, month, day, hour, minute, second)) * SECOND
 
 

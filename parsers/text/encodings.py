@@ -1,4 +1,4 @@
-"""Finds the encoding of a text: by its byte-order mark, by its NULs, or by words and letters that prove it."""
+"""Detects a text's encoding from its byte-order mark, its NUL bytes, or characteristic words and letters."""
 
 import codecs
 import re
@@ -45,7 +45,7 @@ def encoding_of(head: bytes) -> str | None:
 
 
 def _utf_16(head: bytes) -> str | None:
-    """Return UTF-16 without a mark, where the high bytes of ASCII characters are NULs."""
+    """Detect UTF-16 without a byte-order mark from the NUL high bytes of ASCII characters."""
     pairs = len(head) // 2
     even, odd = head[0 : pairs * 2 : 2].count(0), head[1 : pairs * 2 : 2].count(0)
     if min(even, odd) > pairs // 50 or max(even, odd) < pairs // 3:
@@ -61,8 +61,8 @@ def _legacy(head: bytes) -> str | None:
         with suppress(UnicodeDecodeError):
             texts[name] = lines.decode(name)
     for name, script, proof in _SCRIPTS:
-        foreign = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
-        if proof.search(foreign) and len(script.findall(foreign)) >= len(foreign) * _PROVEN:
+        non_ascii = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
+        if proof.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _PROVEN:
             return name
     months = [month for month in MONTHS if not month.isascii()]
     found = {
@@ -76,7 +76,7 @@ def _legacy(head: bytes) -> str | None:
 
 
 def text_of_xml(data: bytes) -> str | None:
-    """Return a document in the encoding that it declares, else in the one that it proves; None if neither fits."""
+    """Decode XML with its declared encoding, or else a detected one; None if neither works."""
     if declared := _DECLARED.match(data):
         name = declared[1].decode().lower()
         with suppress(LookupError, ValueError):

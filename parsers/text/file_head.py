@@ -21,17 +21,17 @@ def read_head(path: Path) -> tuple[bytes, str | None]:
         return data, _reason(problem)
 
 
-def read_beginning(path: Path, most: int) -> tuple[bytes, str | None]:
-    """Return up to `most` bytes of a file, and the reason if damage ends them."""
+def read_beginning(path: Path, limit: int) -> tuple[bytes, str | None]:
+    """Return up to `limit` bytes of a file, and the error if damage stopped the read."""
     data, damage = bytearray(), None
     try:
-        with opened(path, whole=most > HEAD) as stream:
+        with opened(path, whole=limit > HEAD) as stream:
             # read1 returns what was unpacked before a defect; read would discard it.
-            while len(data) < most and (more := stream.read1(AT_ONCE)):
+            while len(data) < limit and (more := stream.read1(AT_ONCE)):
                 data += more
     except DAMAGE as problem:
         damage = _reason(problem)
-    return bytes(data[:most]), damage
+    return bytes(data[:limit]), damage
 
 
 def _why_not_text(path: Path, data: bytes) -> str | None:

@@ -1,4 +1,4 @@
-"""Makes text of a binary journal of systemd, with journalctl(1): the format is only documented as systemd's own."""
+"""Converts a binary systemd journal to text with journalctl(1)."""
 
 import os
 import shutil
@@ -15,7 +15,7 @@ _MOST_S = 600
 
 
 def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
-    """Write the lines of a journal into the folder `into`; return their file if there are any, and why some are missing."""
+    """Convert a journal into the directory `into`; return the text file, if any, and why lines are missing."""
     program = shutil.which("journalctl")
     if is_compressed(path):
         return None, f"{NOT_CONVERTED}: decompress it"
@@ -25,24 +25,24 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
     text, link = into / path.name, into / f"{path.name}.journal"
     try:
         link.symlink_to(path.resolve())  # --file takes a pattern, and a name can look like one
-        complaint = _run([program, f"--file={link.name}", *_OPTIONS], text)
+        error = _run([program, f"--file={link.name}", *_OPTIONS], text)
     except OSError as problem:
         raise UserError(
             f"The text of {path} could not be written to {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
         ) from problem
-    complaint = complaint and complaint.replace(str(link), "it").replace(link.name, "it")
-    if not complaint:
+    error = error and error.replace(str(link), "it").replace(link.name, "it")
+    if not error:
         return text, None
     if text.stat().st_size > len("-- No entries --\n"):
-        return text, f"not read to its end: journalctl: {complaint}"
+        return text, f"not read to its end: journalctl: {error}"
     return (
         None,
-        f"{NOT_CONVERTED} that journalctl cannot read here ({complaint}): give the output of {_COMMAND} on its node",
+        f"{NOT_CONVERTED} that journalctl cannot read here ({error}): give the output of {_COMMAND} on its node",
     )
 
 
 def _run(command: list[str], text: Path) -> str | None:
-    """Write the output of journalctl to `text`; return its last complaint."""
+    """Write the output of journalctl to `text`; return its last error message."""
     import subprocess  # noqa: PLC0415 - few inputs are binary journals
 
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "SYSTEMD_COLORS": "0"}

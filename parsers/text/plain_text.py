@@ -1,4 +1,4 @@
-"""Removes from text what only a terminal or a crash adds."""
+"""Strips terminal colours and stray control characters from text."""
 
 from ha_report.files.safe_regex import when_used
 

@@ -1,7 +1,8 @@
-"""Makes plain text of a file as programs and people saved it, before anything in it is recognised or read.
+"""Converts mails, web pages, exports and pastes to plain text, before their content is recognised.
 
-The beginning of the file shows in which forms it is; they are undone one after the other.  A file in none of them is read
-where it is.  Of any other the text is written to a scratch folder, with a map to the lines of the original.
+Each such wrapping or distortion is a "form".  Forms are detected in the beginning of a file and undone one after
+another.  A plain file is read in place; any other is converted into a scratch directory, with a map to its original
+line numbers.
 """
 
 import errno
@@ -51,7 +52,7 @@ FORMS: tuple[Form | Export, ...] = (
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
 PASTED = 16 << 20  # bytes; what people paste or print into a file is smaller
-_HOLE = b"\0\0"  # with one NUL begins UTF-16, too
+_HOLE = b"\0\0"  # two NULs, since UTF-16 can start with one
 _BLOCK = 1 << 18
 
 
@@ -65,17 +66,17 @@ class OriginalSize:
 
 
 class RestoredText(NamedTuple):
-    """The text of a file."""
+    """The plain text of a converted file."""
 
     path: Path
     lines: LineMap  # to the original file
-    forms: tuple[str, ...]  # in which the file was
+    forms: tuple[str, ...]  # the names of the forms that were undone
     size: OriginalSize
     export: ExportFacts
 
 
 def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
-    """Write the text of a file that begins with `head` into the folder `into`; None if the file is plain text already."""
+    """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already."""
     nuls = 0
     if head.startswith(_HOLE):
         nuls, head = _after_nuls(path)
@@ -104,7 +105,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
 
 
 def _after_nuls(path: Path) -> tuple[int, bytes]:
-    """Return how many NULs a file begins with, and the beginning of its text: a crash, or logrotate's copytruncate, leaves them."""
+    """Return the number of leading NULs, which a crash or logrotate's copytruncate leaves, and the text after them."""
     nuls = 0
     with opened(path) as file, suppress(*DAMAGE):
         while block := file.read(_BLOCK):
@@ -134,7 +135,7 @@ def _undone(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[N
 
 
 def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], text: RestoredText) -> None:
-    """Write the text, and note where its lines stand in the file."""
+    """Write the converted text, and record the original number of each line."""
     with opened(path) as file, text.path.open("xb") as output:
         file.seek(text.size.bytes)
         lines = _numbered(lines_of(_blocks(file, text.size), encoding), text.size)
@@ -166,5 +167,5 @@ def _numbered(lines: Iterator[str], size: OriginalSize) -> Iterator[NumberedLine
 def _as_bytes(text: str) -> bytes:
     try:
         return text.encode("utf-8", "surrogateescape")
-    except UnicodeEncodeError:  # half a character, which JSON can contain
+    except UnicodeEncodeError:  # a lone surrogate, which JSON can contain
         return text.encode("utf-8", "replace")

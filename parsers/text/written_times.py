@@ -26,7 +26,7 @@ _SPELLINGS = tuple(
         _NAME + r" {1,2}(?P<day>\d{1,2})(?:st|nd|rd|th)?(?:,? (?P<year>\d{4}))?",
     )
 )
-_EPOCH = when_used(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, or a thousandth, millionth, billionth
+_EPOCH = when_used(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
 _MONTHS, _NOON = 12, 12
 _LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.clock
 _ENGLISH = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -36,31 +36,31 @@ _Parts = dict[str, str | None]
 
 
 class WrittenTime(NamedTuple):
-    """One reading of a time."""
+    """One interpretation of a timestamp."""
 
     text: str  # as a log writes it
     moment: LineTime
-    day_first: bool | None = None  # whether the day stood before the month; None if their order cannot be mistaken
+    day_first: bool | None = None  # whether the day came before the month; None if their order cannot be mistaken
 
 
 def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
-    """Return how a time can be read: not at all, in one way, or in two, the likelier first.
+    """Return the zero, one or two possible interpretations of a timestamp, the likelier first.
 
     `zone_label` names the zone of a time that has none itself: "UTC", or cities as in "Osaka, Sapporo, Tokyo".
     """
     if epoch := _EPOCH.fullmatch(text):
         time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
         return (WrittenTime(instant(time_us).isoformat(), LineTime(time_us, absolute=True, dated=True)),)
-    for spelling in _SPELLINGS if text.count(":") > 1 else ():
-        if (found := spelling.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
+    for pattern in _SPELLINGS if text.count(":") > 1 else ():
+        if (found := pattern.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
             return readings
     return ()
 
 
 def split_time(text: str) -> tuple[str, str] | None:
     """Return the time with which a text begins, and the rest."""
-    for spelling in _SPELLINGS:
-        if (found := spelling.match(text)) and _dates(found.groupdict()):
+    for pattern in _SPELLINGS:
+        if (found := pattern.match(text)) and _dates(found.groupdict()):
             return found[0], text[found.end() :]
     return None
 
@@ -71,7 +71,7 @@ def _readings(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
 
 
 def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
-    """Return month, day and whether the day stands first, for each way in which the date can be read."""
+    """Return month, day and whether the day appears first, for each way in which the date can be read."""
     if "name" in part:
         name = part["name"] or ""
         month = MONTHS.get(name) or MONTHS.get(name[:3])
@@ -82,7 +82,7 @@ def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
     if part["mark"] == "." or first == other:  # no country puts the month first with dots
         return [(other, first, None)]
     dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
-    # The month stands first in the United States, where the clock has twelve hours.
+    # The month appears first in the United States, where the clock has twelve hours.
     return [date for date in (dates[::-1] if part["half"] else dates) if date[0] <= _MONTHS]
 
 

@@ -80,7 +80,7 @@ class _EntityDeclared(Exception):
 
 
 def parse(data: bytes) -> XmlDocument:
-    """Return the tree of a document; of a damaged one, the part before the damage."""
+    """Parse a document; if it is damaged, return the part before the damage."""
     skipped = _bytes_before_markup(data)
     markup, lines_before = data[skipped:], data.count(b"\n", 0, skipped)
     document = _parse(markup, lines_before, None)
@@ -92,7 +92,7 @@ def parse(data: bytes) -> XmlDocument:
 
 
 def _bytes_before_markup(data: bytes) -> int:
-    """Return how many bytes stand before the first tag: an empty line, or output of a shell."""
+    """Return how many bytes appear before the first tag: an empty line, or output of a shell."""
     return 0 if data.startswith(UTF_16_MARKS) else max(data.find(b"<"), 0)
 
 
@@ -105,7 +105,7 @@ def _is_utf_8(data: bytes) -> bool:
 
 
 def _parse_damaged(data: bytes, lines_before: int, first: XmlDocument) -> XmlDocument:
-    """Parse again with U+FFFD for every byte that is not UTF-8; return the `first` result if that gives nothing."""
+    """Parse again with U+FFFD forevery byte that is not UTF-8; return the `first` result if that gives nothing."""
     repaired = _parse(data.decode(errors="replace").encode(), lines_before, "UTF-8")
     if repaired.root is None:
         return first

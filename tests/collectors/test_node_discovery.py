@@ -71,7 +71,7 @@ def test_what_ssh_says_is_put_into_words_that_help(said, words):
 
 
 @pytest.mark.parametrize(
-    ("names", "told_by", "asked", "is_member"),
+    ("names", "listed_in", "asked", "is_member"),
     [
         (("node1",), "corosync.conf", "ws", False),  # the sample of Debian's package
         (("node01", "node02"), "corosync.conf", "node01.example.com", True),
@@ -81,5 +81,5 @@ def test_what_ssh_says_is_put_into_words_that_help(said, words):
         ((), None, "node01", False),
     ],
 )
-def test_a_machine_whose_configuration_names_others_alone_is_in_no_cluster(names, told_by, asked, is_member):
-    assert node_discovery.ClusterNodes(names, told_by, asked).is_member == is_member
+def test_a_machine_whose_configuration_names_others_alone_is_in_no_cluster(names, listed_in, asked, is_member):
+    assert node_discovery.ClusterNodes(names, listed_in, asked).is_member == is_member

@@ -19,7 +19,7 @@ from tests.collectors.collecting import files_below
 def receive(tmp_path):
     """Return a function that takes (kind, name, text) as from a session that ended well, and gives the node's record."""
 
-    def take(*sent, only=(), node="node02", quick=False, settled=True, problem=None):
+    def take(*sent, only=(), node="node02", quick=False, written=True, problem=None):
         gathering = Gathering(
             CollectionScope(0, 0, 0, quick=quick), Access(), Redactor(), lambda _: None, here="node01"
         )
@@ -29,9 +29,9 @@ def receive(tmp_path):
             for kind, name, text in sent:
                 receiver.receive(Arrival(kind, name, io.BytesIO(text.encode()).read, 1_795_399_295))
             receiver.end()
-            if settled:
+            if written:
                 receiver.write_files(only)
-            gathering.close(receiver, only, settled=settled)
+            gathering.close(receiver, only, written=written)
         return receiver.record
 
     return take
@@ -109,7 +109,7 @@ def test_the_hash_of_a_folder_does_not_depend_on_the_order_in_which_its_files_ca
 
 
 def test_sizes_are_known_before_anything_is_written(receive, tmp_path):
-    [item] = receive(("out", "dmesg.txt", "four"), status("dmesg.txt 0"), settled=False).items
+    [item] = receive(("out", "dmesg.txt", "four"), status("dmesg.txt 0"), written=False).items
     assert (item.bytes, item.sha256) == (4, None)
     assert not (tmp_path / "node02").exists()
 

@@ -1,6 +1,6 @@
-r"""Tokens, keys and cookies that clouds, forges and services give out, known by their look: one row each.
+r"""Patterns for the tokens, keys and cookies of clouds, code hosts and other services.
 
-Sources: RFC 7519, and what each of them says of the form of its tokens.
+Sources: RFC 7519, and each provider's description of its token format.
 """
 
 from collectors.redaction.patterns.model import SecretPattern
@@ -24,7 +24,7 @@ TOKENS = (
     SecretPattern("token", (b"/bot",), rb"/bot(?P<a>\d{6,12}:[\w-]{30,50})", "https://api.telegram.org/bot«123456789:AAF1x99qKlmNopQrStUvWxYz012345678»/sendMessage"),
     SecretPattern("session", (b"essionid=", b"SESSIONID=", b"SESSID="), rb"(?i:sessionid|SESSID|essionid)=(?P<a>[\w.!-]{12,400})", "GET /x;jsessionid=«x9Jq7dPZk2Lw9sBv4TnE» HTTP/1.1"),
     SecretPattern("Ceph key", (b"key = AQ", b"key=AQ", b'key": "AQ'), rb"""key(?: = |=|": ")(?P<a>AQ[A-Za-z0-9+/]{36}==)""", "[client.admin]\n\tkey = «AQCVnv5jAAAAABAAx99qKlmNopQrStUvWxYzab==»"),
-    # A PEM in base64, as Kubernetes keeps it; what follows tells a certificate, which is none.
+    # A base64-encoded PEM, as in Kubernetes; the look-ahead excludes certificates, which are not secret.
     SecretPattern("private key", (b"LS0tLS1CRUdJTi",), rb"(?P<a>LS0tLS1CRUdJTi(?!BDRVJU)[A-Za-z0-9+/]{16,65536}={0,2})", "tls.key: «LS0tLS1CRUdJTiBSU0EgUFJJVkFURSBLRVktLS0tLQ»"),
     SecretPattern("client secret", (b"8Q~", b"7Q~"), rb"(?<=[\w.~-]{3})(?P<a>[78]Q~[\w.~-]{28,40})", "abc«8Q~x9Jq7dPZk2Lw9sBv4TnEo0Rg5Yh8Um1»"),
     SecretPattern("webhook", (b"hooks.slack.com/services/", b"/api/webhooks/", b"/webhookb2/"), rb"(?:hooks\.slack\.com/services/|/api/webhooks/|/webhookb2/)(?P<a>[A-Za-z0-9/_@-]{20,400})", "https://hooks.slack.com/services/«T024BE7LD/B024BE7LH/x9Jq7dPZk2Lw9sBv»"),

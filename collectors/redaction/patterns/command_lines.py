@@ -1,4 +1,4 @@
-"""The places where the command line or the environment of a service stands; of these, only harmless values stay.
+"""Patterns that locate a service's command line or environment, in which all but harmless values are masked.
 
 Sources: systemd.service(5), systemd.exec(5), systemctl(1), coredumpctl(1), systemd.journal-fields(7), ps(1), cron(8).
 """

@@ -1,4 +1,4 @@
-r"""Secrets that are known by their look, in keys, requests and the configurations of services: one row each.
+r"""Patterns for secrets in keys, requests and service configurations, and the list of all patterns.
 
 Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the manuals of the services that are named.
 """
@@ -89,9 +89,9 @@ SECRET_PATTERNS = (
     SecretPattern("password", (b"oracle:thin:",), rb"oracle:thin:[^\s/@]{1,80}/(?P<a>[^\s@]{1,200})@", "jdbc:oracle:thin:ha/«Kx7.pQ2»@db:1521/x"),
     SecretPattern("password list", (b"chpasswd:",), rb"chpasswd:[^\n]{0,40}\n(?:[ \t]+[^\n]{0,200}\n){0,3}?[ \t]+list:[ \t]*\|[^\n]{0,8}\n(?P<a>(?:[ \t]+[\w.-]{1,40}:[^\n]{1,200}\n){1,50})", "chpasswd:\n  list: |«\n    root:Kx7.pQ2z\n    ha:Qx7.pQ2z\n»  expire: false\n", elsewhere=False),
     SecretPattern("fence device", (b"stonith_host ",), rb"stonith_host[ \t]+\S{1,80}[ \t]+\S{1,80}[ \t]+(?P<a>[^\n]{1,400})", "stonith_host * external/ipmi «node01 10.0.0.1 root Kx7.pQ2 lan»", elsewhere=False),
-    # Files put together behind their names, as supportconfig, head(1) and collect do it.
+    # Secret files in a concatenation with name headings, as supportconfig, head(1) and collect write it.
     SecretPattern("the whole file", (b"# /", b"==> /"), rb"(?:# |==> )/[\w./-]{0,200}(?:authkeys?|booth\.key|g?shadow-?|\.pgpass|sasl_passwd|[.-]secrets|smbpasswd|htpasswd|htdigest|userlist\.txt|passwd\.client|\.keyring)(?: <==)?\r?\n\n{0,400}(?P<a>(?:\n{0,400}(?!#|==> )[^\n]{1,4096}(?=\n|\Z)){1,400})", "# /etc/booth/booth.key\n«Zk2Lw9sBv4TnEo0R\n»\n#==[ Command ]"),
-    # What stands before the place where it is looked for: the text that tells it comes behind it.
+    # In these patterns the secret precedes the trigger, so a look-behind captures it.
     SecretPattern("password hash", (b":0:99999:",), rb"(?<=:(?P<a>[./A-Za-z0-9]{13}):\d{5}):0:99999:", "ops:«rqXexS6ZhobKA»:19000:0:99999:7:::"),
     SecretPattern("password hash", (b":[U", b":[W", b":[N", b":[D"), rb"(?<=:(?P<a>[0-9A-FX]{32}:[0-9A-F]{32})):\[[A-Z ]", "ha:1000:«AAD3B435B51404EEAAD3B435B51404EE:31D6CFE0D16AE931B73C59D7E0C089C0»:[U          ]:"),
     SecretPattern("private key", (b"=\t",), rb"(?<=\t(?P<a>[A-Za-z0-9+/]{43}))=\t[A-Za-z0-9+/]{43}=\t\d", "wg0\t«yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk»=\txTIBA5rboUvnH4htodjb6e697QjLERt1NAB4mZqp8Dg=\t51820"),

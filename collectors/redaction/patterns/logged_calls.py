@@ -1,4 +1,4 @@
-"""What a service logs of a call or a login without a name for it: arguments in stack traces, and a user's password.
+"""Patterns for unlabelled secrets in service logs: arguments in stack traces, and passwords of logins.
 
 Sources: _build_trace_args in zend_exceptions.c of PHP, Perl's Carp, and rad_authlog in auth.c of FreeRADIUS.
 """
@@ -43,9 +43,9 @@ def _behind_user(text: bytes, begin: int, _end: int) -> Iterator[Span]:
         yield user.end(), begin
 
 
-def _line_start(text: bytes, place: int) -> int:
-    earliest = max(0, place - _LONGEST_LINE)
-    return max(earliest, text.rfind(b"\n", earliest, place))
+def _line_start(text: bytes, offset: int) -> int:
+    earliest = max(0, offset - _LONGEST_LINE)
+    return max(earliest, text.rfind(b"\n", earliest, offset))
 
 
 LOGGED_CALLS = (

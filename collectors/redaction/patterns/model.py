@@ -1,7 +1,6 @@
-"""A kind of secret that is known by its look, or by the command that it is an argument of.
+"""Defines SecretPattern: a secret that is recognised by its format, or by the command that takes it.
 
-A row is complete without code elsewhere, and proves itself: the tests mask its `example`, in which the secret
-stands between « and ».
+Each pattern is self-contained and tested: the tests mask its `example`, which has the secret between « and ».
 """
 
 import re
@@ -9,10 +8,12 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
-# An argument as it stands on a command line: no option, and quoted or not.
+# A command-line argument, quoted or not, that is not an option.
 ARG = rb"""(?:"(?P<a>[^"\n]{1,400})"|'(?P<b>[^'\n]{1,400})'|(?P<c>[^\s"'|;&<>\\,\])-][^\s"'|;<>\],]{0,400}))"""
-LINE = rb"[^\n|;]{0,1000}?"  # what else stands on the line, up to the next command
-UP_TO_ANOTHER = rb"(?:(?!ipmitool|snmp|ssh |curl )[^\n|;]){0,1000}?"  # and of a program that starts others
+LINE = rb"[^\n|;]{0,1000}?"  # the rest of the command
+UP_TO_ANOTHER = (
+    rb"(?:(?!ipmitool|snmp|ssh |curl )[^\n|;]){0,1000}?"  # the same, but stops at a program that this one runs
+)
 PROGRAM = rb"[\w.-]{0,60}"
 # Between an option and its argument: a space, or what a list of quoted words has; or nothing, as with mysql -pSECRET.
 SEPARATE, ATTACHED, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"(?=[^\s-])", rb"[\"']?,?[ \t=,]*"
@@ -23,11 +24,11 @@ class SecretPattern:
     """A kind of secret; the named groups of its regular expression are the secrets."""
 
     name: str  # in the manifest
-    triggers: tuple[bytes, ...]  # literal texts at which it is looked for; none may end inside a secret name
+    triggers: tuple[bytes, ...]  # literals at which the regex is tried; none may end inside a secret name
     regex: bytes  # matched where a trigger begins
     example: str
-    needs: tuple[bytes, ...] = ()  # texts one of which stands a little behind it
-    elsewhere: bool = True  # whether the same text is to be masked wherever it stands
+    needs: tuple[bytes, ...] = ()  # one of these must follow shortly after the trigger
+    elsewhere: bool = True  # whether to mask the same value wherever it occurs
     narrow: Callable[[bytes, int, int], Iterable[tuple[int, int]]] | None = None  # finds the secrets within a group
 
     @cached_property
@@ -37,13 +38,13 @@ class SecretPattern:
 
     @cached_property
     def needed(self) -> re.Pattern[bytes]:
-        """Finds one of `needs`."""
+        """A regex that matches any of `needs`."""
         return re.compile(b"|".join(map(re.escape, self.needs)))
 
 
 def option(
     name: str, programs: tuple[bytes, ...], options: tuple[bytes, ...], between: bytes, example: str, line: bytes = LINE
 ) -> SecretPattern:
-    """Return the row of an argument that follows one of `options` anywhere behind one of `programs`."""
+    """Return the pattern for the argument of one of `options` in a call of one of `programs`."""
     regex = PROGRAM + line + rb"(?<=[\s\"',\[])(?:" + b"|".join(options) + rb")" + between + ARG
     return SecretPattern(name, programs, regex, example, needs=options)

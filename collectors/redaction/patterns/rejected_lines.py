@@ -1,7 +1,7 @@
-"""Secrets in a line of a configuration that an error quotes, also if the bundle lacks the file or the line was repaired.
+"""Patterns for secrets in configuration lines that error messages quote; the file itself may not be in the bundle.
 
-Such a line is often rejected for a misspelt name, so that counts like the right one.  The values before a name that
-suggests a secret stay: they are what the error is about.
+Such a line is often rejected for a typo, so misspelt secret names count too.  Values before the secret's name are kept,
+since they are what the error is about.
 """
 
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ _LONGEST_LINE = 1000
 
 @lru_cache(1024)
 def _suggests_secret(name: str) -> bool:
-    """Return whether a name is that of a secret, or would be without a slip of one letter."""
+    """Return whether a name denotes a secret, allowing for a one-letter typo."""
     if takes(name) is not Takes.UNKNOWN:
         return takes(name) in SECRETS
     last = words_of(name)[-1]
@@ -43,7 +43,7 @@ def _of_setting(text: bytes, begin: int, end: int) -> Iterator[Span]:
 
 
 def _of_quotes(text: bytes, begin: int, end: int) -> Iterator[Span]:
-    """Yield the secrets in the quotes of a message, which may stand before its line number at `begin`, too."""
+    """Yield the secrets in a message's quoted strings, before or after the line number at `begin`."""
     earliest = max(0, begin - _LONGEST_LINE)
     for quote in _QUOTE.finditer(text, max(earliest, text.rfind(b"\n", earliest, begin)), end):
         yield from _of_setting(text, *quote.span(quote.lastindex or 0))

@@ -1,4 +1,4 @@
-"""The parameters of resources that hold a command or its arguments; of these, only harmless values stay.
+"""Patterns for resource parameters that hold a command or arguments, in which all but harmless values are masked.
 
 Sources: the meta-data of resource-agents (`cmdline_options`, `run_opts`, `java_opts`, `monitor_cmd`, `args`, ...).
 """
@@ -29,12 +29,12 @@ _CHARACTER = when_used(r'(?s)(?P<entity>&(?:quot|apos|amp|lt|gt|#\d{1,2});)|\\?(
 
 
 def private_in(name: bytes, value: bytes) -> list[Span]:
-    """Return what may be private in the value of a parameter; a mask never divides an entity of XML or an escape."""
+    """Return the possibly private spans of a parameter's value; they never split an XML entity or an escape."""
     is_command = bool(_COMMAND.fullmatch(name))
     if not (is_command or _ARGUMENTS.fullmatch(name) or (name in _ALSO_OF_MOUNTS and value.startswith(b"-"))):
         return []
     characters = list(_CHARACTER.finditer(value.decode("latin-1")))
-    text = "".join(each["quote"] or html.unescape(each[0]) or " " for each in characters)
+    text = "".join(character["quote"] or html.unescape(character[0]) or " " for character in characters)
     if is_command and keeps_arguments(text):
         spans = list(private_arguments(text))
     else:
@@ -42,11 +42,11 @@ def private_in(name: bytes, value: bytes) -> list[Span]:
     return [(characters[begin].start(), characters[end - 1].end()) for begin, end in spans if begin < end]
 
 
-def parameter_at(text: bytes, place: int) -> tuple[bytes, Span] | None:
-    """Return the name that stands at `place`, and where its value is: in XML, or as crm, pcs and shells write it."""
-    before = _NAME_BEFORE.search(text, max(0, place - _LONGEST_NAME), place)
-    behind = _NAME_BEHIND.match(text, place)
-    first, last = before.start() if before else place, behind.end() if behind else place
+def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
+    """Return the parameter name at `offset` and the span of its value, in XML or in crm, pcs or shell syntax."""
+    before = _NAME_BEFORE.search(text, max(0, offset - _LONGEST_NAME), offset)
+    after = _NAME_BEHIND.match(text, offset)
+    first, last = before.start() if before else offset, after.end() if after else offset
     if text.endswith((b' name="', b" name='"), 0, first):
         begin, end = text.rfind(b"<", max(0, first - _LONGEST_TAG), first), text.find(b"<", last, last + _LONGEST_TAG)
         value = _IN_TAG.search(text, begin, end if end >= 0 else last + _LONGEST_TAG) if begin >= 0 else None
@@ -63,7 +63,7 @@ def _of_parameter(text: bytes, begin: int, _end: int) -> Iterator[Span]:
         yield from ((first + begin, first + end) for begin, end in private_in(name, text[first:last]))
 
 
-# What follows the name is taken along, so that no value is read again for each name that stands in it.
+# Also consume the value, so that it is not parsed again for each name inside it.
 _NAME_AND_REST = rb"""(?P<a>\w{1,20})(?:=[^\s"']{0,8192}|'\][^\n]{0,8192}|["'][^<>\n]{0,8192})"""
 _ENDINGS = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
 _WHOLE_NAMES = tuple(name + sign for name in (*_ALSO_OF_MOUNTS, b"command") for sign in (b'="', b'"', b"']"))

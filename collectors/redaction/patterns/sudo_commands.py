@@ -29,12 +29,12 @@ def _private(text: bytes, begin: int, end: int, program: str) -> Iterator[Span]:
         end = string.end()
     offset = begin - len(program)
     for first, last in private_arguments(program + text[begin:end].decode("latin-1")):
-        if text[offset + first : offset + last].strip(b".* "):  # else it was left out before
+        if text[offset + first : offset + last].strip(b".* "):  # otherwise it is masked already
             yield offset + first, offset + last
 
 
 def _is_in_json(text: bytes, begin: int) -> bool:
-    """Return whether the message is a string of JSON, as the journal can write it: then it ends before the line."""
+    """Return whether the message is a JSON string, as in journal exports; it then ends at the closing quote."""
     fields = text[max(0, begin - FIELDS) : begin].rpartition(b"\n")[2].replace(b'\\"', b"")
     return fields.rpartition(b'"')[0].rstrip().endswith((b'":', b'" :'))
 

@@ -1,1 +1,1 @@
-"""The rule for services' configurations and command lines: a value stays only if it is known to be harmless."""
+"""Allow-list masking of service configurations and command lines: only values known to be harmless are kept."""

@@ -1,4 +1,4 @@
-"""Finds what may be private in a configuration file, line by line: comments, and secrets that go on in later lines.
+"""Finds possibly private text in a configuration file, including comments and multi-line secrets.
 
 Sources: YAML 1.2 (block scalars), TOML 1.0 (multi-line strings), sh(1) (here-documents), RFC 2849 (folded lines of LDIF),
 RFC 7468 (PEM), and "Inline file support" of openvpn(8).
@@ -23,26 +23,26 @@ _OPENS = when_used(
 _ENDS = {"[": "]", "(": ")"}
 _BLOCK_SCALAR = when_used(r"[:-]\s{1,8}(?P<sign>[|>][+\d-]{0,2})\s*$")
 _HAS_NAME = when_used(r"""\s*(?:- )?(?:["']?[\w.-]{1,100}["']?\s*(?:=\s*[^=\s]|:(?:\s|$))|[<\[\]})])""")
-_LONGEST = 16384  # characters of a line that is looked at
+_LONGEST = 16384  # longer lines are masked whole
 
 
 @dataclass
 class FileValues:
-    """Reads the lines of one file in their order."""
+    """Reads the lines of one file in order."""
 
     known: KnownNames
-    _until: str = ""  # what ends the secret that is open
+    _terminator: str = ""  # the terminator of the current multi-line secret
     _depth: int | None = None  # the indentation of the name of a secret, to which deeper lines belong
-    _is_scalar: bool = False  # whether those are nothing but its value
-    _is_block: bool = False  # whether they are settings, and secret unless their names say otherwise
-    _carried: Takes = Takes.UNKNOWN  # what the line before has left open
+    _is_scalar: bool = False  # the deeper lines are the secret's value
+    _is_block: bool = False  # the deeper lines are settings, secret unless their names say otherwise
+    _carried: Takes = Takes.UNKNOWN  # the kind of value that the previous line still expects
     _named_secret: bool = False
 
     def read(self, line: str) -> list[Private]:
-        """Return what may be private in the next line."""
+        """Return the possibly private spans of the next line."""
         if not line.strip() or _OF_COLLECTOR.fullmatch(line):
             return []
-        if self._until:
+        if self._terminator:
             return self._within_secret(line)
         depth = len(line) - len(line.lstrip(" \t-"))
         if self._depth is not None and depth <= self._depth:
@@ -54,17 +54,17 @@ class FileValues:
         return [] if _OF_CLUSTER.match(line) else self._setting(line, depth)
 
     def _within_secret(self, line: str) -> list[Private]:
-        end = line.find(self._until)
+        end = line.find(self._terminator)
         if end < 0:
             return _whole(line, 0, len(line), is_secret=True)
-        behind, self._until = end + len(self._until), ""
-        rest = LineValues(" " * behind + line[behind:], self.known).read_setting()
+        after, self._terminator = end + len(self._terminator), ""
+        rest = LineValues(" " * after + line[after:], self.known).read_setting()
         return _whole(line, 0, end, is_secret=True) + rest
 
     def _setting(self, line: str, depth: int) -> list[Private]:
-        goes_on = (self._carried in SECRETS or self._depth is not None) and not _HAS_NAME.match(line)
-        kind = Takes.MAYBE_SECRET if goes_on and (self._carried in SECRETS or self._is_block) else Takes.UNKNOWN
-        if goes_on and self._depth is not None and len(line.split()) == 1:  # a folded value
+        continues = (self._carried in SECRETS or self._depth is not None) and not _HAS_NAME.match(line)
+        kind = Takes.MAYBE_SECRET if continues and (self._carried in SECRETS or self._is_block) else Takes.UNKNOWN
+        if continues and self._depth is not None and len(line.split()) == 1:  # a folded value
             kind = Takes.MAYBE_SECRET
         opens, scalar = _OPENS.search(line), _BLOCK_SCALAR.search(line)
         if opens and (opens["quotes"] or opens["quote"]) and line.count(opens["quotes"] or opens["quote"]) % 2 == 0:
@@ -74,10 +74,10 @@ class FileValues:
         values = LineValues(head, self.known, kind, self._named_secret, self._is_block)
         found = values.read_setting()
         is_open = values.kind in SECRETS and values.awaits_value
-        self._note_what_is_open(line, depth, values, is_scalar=bool(scalar))
+        self._track_continuation(line, depth, values, is_scalar=bool(scalar))
         if opens and (is_open or opens["pem"] or (opens["label"] and values.named_secret)):
             end = opens[opens.lastindex or 0]
-            self._until, self._carried = "-----END " if opens["pem"] else _ENDS.get(end, end), Takes.UNKNOWN
+            self._terminator, self._carried = "-----END " if opens["pem"] else _ENDS.get(end, end), Takes.UNKNOWN
             return found + (
                 [] if opens["label"] else _whole(line, opens.end(opens.lastindex or 0), len(line), is_secret=is_open)
             )
@@ -87,7 +87,7 @@ class FileValues:
             )
         return found
 
-    def _note_what_is_open(self, line: str, depth: int, values: LineValues, *, is_scalar: bool) -> None:
+    def _track_continuation(self, line: str, depth: int, values: LineValues, *, is_scalar: bool) -> None:
         is_open = values.kind in SECRETS and values.awaits_value
         has_secret = any(part.is_secret for part in values.found)
         is_continued = line.rstrip().endswith("\\") and (has_secret or values.kind in SECRETS)
@@ -99,7 +99,7 @@ class FileValues:
         if values.open_tag and (
             values.kind is Takes.SECRET or values.open_tag.lower().endswith(("key", "-auth", "crypt"))
         ):
-            self._until, self._carried = f"</{values.open_tag}", Takes.UNKNOWN
+            self._terminator, self._carried = f"</{values.open_tag}", Takes.UNKNOWN
         elif is_open and is_scalar:
             self._depth, self._is_scalar, self._carried = depth, True, Takes.UNKNOWN
         elif self._depth is None and (has_secret or (is_open and (is_assigned or values.kind is Takes.SECRET))):
@@ -107,7 +107,7 @@ class FileValues:
 
 
 def _whole(line: str, begin: int, end: int, *, is_secret: bool) -> list[Private]:
-    """Return a part of a line without the blanks around it."""
+    """Return one span for a part of a line, without surrounding blanks; none if there is nothing to mask."""
     text = line[begin:end]
     if not MASKED.sub("", text).strip(" \t\r\"',;#=-"):
         return []

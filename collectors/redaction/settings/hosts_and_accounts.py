@@ -7,7 +7,8 @@ from collectors.redaction.settings.names import ACCOUNT, HOST, Takes, takes
 from ha_report.files.safe_regex import when_used
 
 _COMMENT = when_used(r"(?m)^[ \t]*(?:#|;|//).*")
-# A name with a sign, in a tag or as an option anywhere; with a blank only at the beginning of a line.
+# A name before an operator, in a tag, or as an option; a name followed by a blank counts only at the start of a
+# statement.
 _SETTING = when_used(
     r"""(?m)(?:^[ \t]*(?P<words>[a-z]{2,20}(?: [a-z]{2,20}){1,3})[ \t]*="""
     r"""|(?<![\w.])(?P<name>[A-Za-z][\w.-]{0,80})(?:["']?\]?[ \t]{0,40}(?:=>|[=:>]))"""
@@ -19,7 +20,7 @@ _IN_URL = when_used(r"://(?:[^\s/]{0,200}@)?([\w.:,-]{1,1000})")
 
 
 def parties_in(text: str) -> Iterator[tuple[bool, str]]:
-    """Yield each name in a configuration that is no keyword, and whether it is that of an account and not of a host."""
+    """Yield (is_account, name) for each host and account in a configuration, except keywords."""
     text = _COMMENT.sub("", text)
     found = [(False, host) for hosts in _IN_URL.findall(text) for host in _ITEM.findall(hosts)]
     for setting in _SETTING.finditer(text):

@@ -1,6 +1,6 @@
-"""The words of which the names and keywords of configurations are made.
+"""The vocabulary of configuration names and keywords.
 
-A plain word can be a password, so one that is not listed here is masked.  Add only terms of the trade.
+Any plain word can be a password, so unlisted words are masked.  Add only technical terms.
 """
 
 from functools import cache, lru_cache
@@ -82,14 +82,14 @@ def words_of(name: str) -> list[str]:
 
 @lru_cache(8192)
 def _is_term(word: str) -> bool:
-    """Return whether a word in lower case is listed, or is two that are."""
+    """Return whether a lower-case word is listed, or is a compound of two listed words."""
     listed = _keywords()
     cuts = range(_SHORTEST_PART, min(len(word), _LONGEST) - _SHORTEST_PART + 1)
     return word in listed or any(word[:cut] in listed and word[cut:] in listed for cut in cuts)
 
 
 def is_listed(word: str) -> bool:
-    """Return whether a word is one of logs and configurations, whatever else may be called so."""
+    """Return whether a word is in the vocabulary, ignoring case."""
     return word.lower() in _keywords()
 
 
@@ -107,7 +107,7 @@ def is_keyword(text: str) -> bool:
 
 
 def resembles_keyword(text: str) -> bool:
-    """Return whether a name has a listed word in it, or one with a letter wrong: a diagnosis needs a misspelt name."""
+    """Return whether a name contains a listed word, allowing for a typo: the diagnosis needs misspelt names."""
     words = (word for word in words_of(text) if len(word) > 1 and not word.isdigit())
     return any(_is_term(word) or _is_misspelt(word) for word in words)
 
@@ -124,5 +124,5 @@ def _nearly_keywords() -> frozenset[str]:
 
 
 def with_a_letter_less(word: str) -> list[str]:
-    """Return a word, and its forms that lack one letter: two words that share a form differ by one slip."""
-    return [word, *(word[:place] + word[place + 1 :] for place in range(len(word)))]
+    """Return a word and its one-letter deletions; two words that share one differ by at most a typo."""
+    return [word, *(word[:index] + word[index + 1 :] for index in range(len(word)))]

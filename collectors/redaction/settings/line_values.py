@@ -1,7 +1,7 @@
 """Finds what may be private in one line of a configuration, or in a command line, without knowing its syntax.
 
-The line is read as names, quoted texts and words.  A name stays; a word stays if its shape is harmless under the name
-before it.  Whatever is misread is therefore masked.
+The line is split into names, quoted strings and words.  Names are kept; a word is kept only if it looks harmless for
+the name before it.  So anything that is misparsed gets masked.
 """
 
 import re
@@ -34,7 +34,7 @@ _NUMBERED = when_used(r"\d[A-Za-z]+\d|\d{4}")
 _WORD_AND_NUMBER = when_used(r"[A-Za-z]{5,80}\d+")
 _COMMENT = when_used(r"[ \t]+[#;!][ \t]")
 _CLOSING = ",;)}]>\\"
-_OF_A_PAIR = ("value", "val", "default", "string")  # its name is the value of another name: name="password" value="x"
+_OF_A_PAIR = ("value", "val", "default", "string")  # as in name="password" value="x"
 _DEEPEST = 3  # quotes within quotes
 
 
@@ -43,12 +43,12 @@ class Private(NamedTuple):
 
     begin: int
     end: int
-    is_secret: bool = False  # its name says so; otherwise it is only not known to be harmless
+    is_secret: bool = False  # true if its name denotes a secret; otherwise it is merely not known to be harmless
 
 
 @dataclass
 class LineValues:
-    """Reads one line.  Afterwards it tells what the line leaves open, as a value may go on in the next."""
+    """Scans one line.  Afterwards, its fields show whether a value continues on the next line."""
 
     text: str
     known: KnownNames
@@ -63,59 +63,59 @@ class LineValues:
     def read_setting(self) -> list[Private]:
         """Return what may be private in a line of a configuration."""
         end = len(self.text.rstrip())
-        place = self._skip(0, end)
+        offset = self._skip(0, end)
         if _SECTION.fullmatch(self.text) and self.kind not in SECRETS:
             self.kind = Takes.WORD
         elif self.kind not in SECRETS:
-            place = self._first_name(place, end)
-        self._read(place, end, 0)
+            offset = self._first_name(offset, end)
+        self._read(offset, end, 0)
         return self.found
 
     def read_command(self, *, has_program: bool = True) -> list[Private]:
         """Return what may be private in a command line, or in a list of variables."""
-        place, end = len(self.text) - len(self.text.lstrip()), len(self.text.rstrip())
-        program = self.text[place:].split(None, 1)[0] if has_program and end else ""
+        offset, end = len(self.text) - len(self.text.lstrip()), len(self.text.rstrip())
+        program = self.text[offset:].split(None, 1)[0] if has_program and end else ""
         if _PROGRAM.fullmatch(program) and ("/" in program or not looks_like_password(program)):
-            place += len(program)
-        self._read(place, end, 0)
+            offset += len(program)
+        self._read(offset, end, 0)
         return self.found
 
-    def _skip(self, place: int, end: int) -> int:
-        return _matched(_BETWEEN, self.text, place, end).end()
+    def _skip(self, offset: int, end: int) -> int:
+        return _matched(_BETWEEN, self.text, offset, end).end()
 
-    def _first_name(self, place: int, end: int) -> int:
-        """Read the name that begins a line, and a secret that fills the rest of it; return the place behind."""
-        words = _NAME_OF_WORDS.match(self.text, place, end)
+    def _first_name(self, offset: int, end: int) -> int:
+        """Read the name that starts a line, and a secret that fills the rest of it; return the next offset."""
+        words = _NAME_OF_WORDS.match(self.text, offset, end)
         if words and all(map(resembles_keyword, words["name"].split())):
             self._note_name(words["name"])
-            behind = words.end()
+            after = words.end()
         else:
-            behind = self._assignment(place, end) or self._directive(place, end)
-        first = end - len(self.text[behind:end].lstrip())
-        is_bare = place < behind and first < end and self.text[first] not in "\"'[{"
-        if self.kind is Takes.SECRET and is_bare and not self.text.startswith(('"', "'"), place):
+            after = self._assignment(offset, end) or self._directive(offset, end)
+        first = end - len(self.text[after:end].lstrip())
+        is_bare = offset < after and first < end and self.text[first] not in "\"'[{"
+        if self.kind is Takes.SECRET and is_bare and not self.text.startswith(('"', "'"), offset):
             comment = _COMMENT.search(self.text, first, end)
             last = first + len(self.text[first : comment.start() if comment else end].rstrip("\\ \t").removesuffix(";"))
             if last > first:
                 self._secret(first, last)
             return last
-        return behind
+        return after
 
-    def _directive(self, place: int, end: int) -> int:
-        word = _DIRECTIVE.match(self.text, place, end)
+    def _directive(self, offset: int, end: int) -> int:
+        word = _DIRECTIVE.match(self.text, offset, end)
         if word is None or self.text[word.end() : word.end() + 1] not in ("", " ", "\t", "\r", ";", "(", "{"):
-            return place
+            return offset
         is_alone = not self.text[word.end() : end].strip(" \t;")
         is_known = is_keyword(word[0]) or (not is_alone and (resembles_keyword(word[0]) or takes(word[0]) in SECRETS))
         if not is_known or not _is_name(word[0]) or _WORD_AND_NUMBER.fullmatch(word[0]):
-            return place
+            return offset
         self._note_name(word[0])
         self._once = self.kind is Takes.WORD
         return word.end()
 
-    def _assignment(self, place: int, end: int) -> int | None:
-        """Read a name with its sign, and return the place behind them."""
-        found = _ASSIGNMENT.match(self.text, place, end)
+    def _assignment(self, offset: int, end: int) -> int | None:
+        """Read a name and its assignment operator; return the next offset."""
+        found = _ASSIGNMENT.match(self.text, offset, end)
         if found is None:
             return None
         group = "quoted" if found["quote"] else "name"
@@ -129,28 +129,28 @@ class LineValues:
 
     def _note_name(self, name: str) -> None:
         self.kind, self._once, self.awaits_value = takes(name), True, True
-        is_of_pair = self.named_secret and name.lower() in _OF_A_PAIR
-        if is_of_pair or (self.inherited and self.kind is Takes.UNKNOWN):
-            self.kind = Takes.SECRET if is_of_pair else Takes.MAYBE_SECRET
+        is_pair_value = self.named_secret and name.lower() in _OF_A_PAIR
+        if is_pair_value or (self.inherited and self.kind is Takes.UNKNOWN):
+            self.kind = Takes.SECRET if is_pair_value else Takes.MAYBE_SECRET
         if self.kind is Takes.MAYBE_SECRET or self.kind is Takes.AMOUNT:
             self._once = name.startswith("-")
 
-    def _read(self, place: int, end: int, depth: int) -> None:
-        while (behind := self._skip(place, end)) < end:
-            if ";" in self.text[place:behind] and not self.awaits_value:
+    def _read(self, offset: int, end: int, depth: int) -> None:
+        while (after := self._skip(offset, end)) < end:
+            if ";" in self.text[offset:after] and not self.awaits_value:
                 self.kind = Takes.UNKNOWN
-            elif "[" in self.text[place:behind] and self.kind in SECRETS:
+            elif "[" in self.text[offset:after] and self.kind in SECRETS:
                 self._once = False
-            is_attached = self.kind in SECRETS and self.awaits_value and self.text[behind - 1 : behind] == "="
-            place = (
-                self._tag(behind, end)
-                or (not is_attached and self._assignment(behind, end))
-                or self._quoted(behind, end, depth)
-                or self._word(behind, end)
+            is_attached = self.kind in SECRETS and self.awaits_value and self.text[after - 1 : after] == "="
+            offset = (
+                self._tag(after, end)
+                or (not is_attached and self._assignment(after, end))
+                or self._quoted(after, end, depth)
+                or self._word(after, end)
             )
 
-    def _tag(self, place: int, end: int) -> int | None:
-        tag = _TAG.match(self.text, place, end)
+    def _tag(self, offset: int, end: int) -> int | None:
+        tag = _TAG.match(self.text, offset, end)
         if tag is None or not _is_name(tag["name"]):
             return None
         if self.kind in SECRETS and self.awaits_value and not self.open_tag and not tag["closes"]:
@@ -163,9 +163,9 @@ class LineValues:
                 self.open_tag, self._once = tag["name"], False
         return tag.end()
 
-    def _quoted(self, place: int, end: int, depth: int) -> int | None:
-        is_escaped = self.text[place - 1 : place] == "\\"
-        quoted = _QUOTED.match(self.text, place, end) if depth < _DEEPEST and not is_escaped else None
+    def _quoted(self, offset: int, end: int, depth: int) -> int | None:
+        is_escaped = self.text[offset - 1 : offset] == "\\"
+        quoted = _QUOTED.match(self.text, offset, end) if depth < _DEEPEST and not is_escaped else None
         if quoted is None or (self.kind in SECRETS and self.text[quoted.end() : min(end, quoted.end() + 1)].isalnum()):
             return None
         first, last = quoted.span(quoted.lastindex or 0)
@@ -178,28 +178,28 @@ class LineValues:
             self.awaits_value = self.kind in SECRETS
         return quoted.end()
 
-    def _word(self, place: int, end: int) -> int:
+    def _word(self, offset: int, end: int) -> int:
         is_secret = self.kind in SECRETS
-        found = _matched(_SECRET_WORD if is_secret else _WORD, self.text, place, end)
+        found = _matched(_SECRET_WORD if is_secret else _WORD, self.text, offset, end)
         word = _without_closing(found[0])
         if word.endswith("(") and not is_secret and len(word) > 1:
             word = word[:-1]
         if _OPTION.fullmatch(word) and word.startswith("--") and not looks_like_password(word) and is_keyword(word):
             is_secret = False
         if is_secret:
-            self._secret(place, place + len(word))
-            return place + len(word)
-        parts = [Private(place + begin, place + last) for begin, last in private_parts(word, self.kind, self.known)]
+            self._secret(offset, offset + len(word))
+            return offset + len(word)
+        parts = [Private(offset + begin, offset + last) for begin, last in private_parts(word, self.kind, self.known)]
         self.found += parts
         self._after_value()
         if _OPTION.fullmatch(word) and not parts:
             self._note_name(word)
         elif _DIRECTIVE.fullmatch(word.replace("/", ".").lstrip("-")) and takes(word) in SECRETS:
             self.kind, self._once, self.awaits_value, self.named_secret = Takes.MAYBE_SECRET, False, True, True
-        return place + len(word)
+        return offset + len(word)
 
     def _secret(self, begin: int, end: int) -> None:
-        """Note the value of a secret's name; the blanks around it stay."""
+        """Record a secret value, without the blanks around it."""
         value = self.text[begin:end]
         begin += len(value) - len(value.lstrip())
         if (value := value.strip()) and not is_no_secret(value):
@@ -218,14 +218,14 @@ def _is_name(word: str) -> bool:
 
 
 def _without_closing(word: str) -> str:
-    """Return a word without the signs that end a statement or a list behind it."""
+    """Strip trailing punctuation that ends a statement or list."""
     bare = word.rstrip(_CLOSING)
     if word.startswith("}", len(bare)) and "${" in bare:
         return bare + "}"
     return bare or word
 
 
-def _matched(pattern: re.Pattern[str], text: str, place: int, end: int) -> re.Match[str]:
-    found = pattern.match(text, place, end)
+def _matched(pattern: re.Pattern[str], text: str, offset: int, end: int) -> re.Match[str]:
+    found = pattern.match(text, offset, end)
     assert found is not None  # noqa: S101 - these patterns match anywhere
     return found

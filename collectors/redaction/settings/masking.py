@@ -1,4 +1,4 @@
-"""Applies the rule to the files of one bundle: gives equal values equal masks, and remembers what was masked."""
+"""Masks the service settings of one bundle, giving equal values equal masks and remembering the masked lines."""
 
 import html
 import secrets
@@ -30,7 +30,7 @@ _RUN_LETTERS = 4
 
 
 class SettingsMask:
-    """What all threads have learnt from configurations; `is_stored` says that the masks may meet those of another run."""
+    """Masking state shared by all threads; `is_stored` tags the masks with a run id, to tell runs apart."""
 
     def __init__(self, finder: Finder, *, is_stored: bool) -> None:
         self.nodes: set[str] = set()
@@ -52,7 +52,7 @@ class SettingsMask:
                 self.others |= _lower(_RESOURCE.findall(text))
 
     def sections(self, head: bytes) -> Sections:
-        """Return what follows a file that begins with `head`, with the names that are known now."""
+        """Return a section splitter for the file that begins with `head`, using the names known so far."""
         with self._lock:
             return Sections(head, KnownNames(frozenset(self.nodes), frozenset(self.others)))
 
@@ -61,17 +61,17 @@ class SettingsMask:
         text, found = block.decode("latin-1"), []
         for reader, begin, end in sections.within(text):
             found += [_stripped(block, secret.moved(begin)) for secret in self._finder.find(block[begin:end])]
-            place = begin
+            offset = begin
             for line in text[begin:end].split("\n"):
                 for part in reader.read(line):
                     is_sure = part.is_secret and not is_keyword(line[part.begin : part.end])
-                    found.append(Secret(place + part.begin, place + part.end, OF_SERVICE, is_sure, place))
-                place += len(line) + 1
+                    found.append(Secret(offset + part.begin, offset + part.end, OF_SERVICE, is_sure, offset))
+                offset += len(line) + 1
         return [self._numbered(block, secret) for secret in joined(block, found)], found
 
     def of_commands(self, text: bytes, found: Sequence[Secret]) -> list[Secret]:
         """Return `found`, in which the arguments of units and resources have numbered masks; these are remembered."""
-        found = self._of_parameters(text, found)
+        found = self._number_parameter_masks(text, found)
         arguments = [secret for secret in found if secret.name in (OF_UNIT, OF_PROCESS)]
         if not arguments:
             return list(found)
@@ -80,7 +80,7 @@ class SettingsMask:
         self.learn_lines(text, [secret for secret in masks if secret.name == OF_UNIT])
         return [*masks, *(secret for secret in found if secret.name not in (OF_UNIT, OF_PROCESS))]
 
-    def _of_parameters(self, text: bytes, found: Sequence[Secret]) -> Sequence[Secret]:
+    def _number_parameter_masks(self, text: bytes, found: Sequence[Secret]) -> Sequence[Secret]:
         arguments = [secret for secret in found if secret.name == OF_PARAMETER]
         for name, (begin, end) in filter(None, {parameter_at(text, secret.starts) for secret in arguments}):
             unescaped = html.unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
@@ -89,15 +89,15 @@ class SettingsMask:
         return [*masks, *(secret for secret in found if secret.name != OF_PARAMETER)] if masks else found
 
     def learn_parameter(self, name: bytes, value: bytes) -> None:
-        """Remember the arguments in a resource's parameter; one word alone may be a name, and is no quote of them."""
+        """Remember the arguments in a resource parameter; a single word is skipped, since it may also occur as a name."""
         found = [Secret(*span, OF_PARAMETER, elsewhere=False, starts=0) for span in private_in(name, value)]
         if found and (b" " in value or value.startswith(b"-")):
             self.lines.learn(value, 0, len(value), [self._numbered(value, secret) for secret in joined(value, found)])
 
     def learn_lines(self, text: bytes, masks: Sequence[Secret]) -> None:
         """Remember the lines that have `masks`, which are in order."""
-        for begin, of_line in groupby(masks, lambda secret: text.rfind(b"\n", 0, secret.begin) + 1):
-            inside = list(of_line)
+        for begin, line_masks in groupby(masks, lambda secret: text.rfind(b"\n", 0, secret.begin) + 1):
+            inside = list(line_masks)
             end = text.find(b"\n", inside[0].begin)
             self.lines.learn(text, begin, end if end >= 0 else len(text), inside)
 
@@ -108,14 +108,14 @@ class SettingsMask:
 
 
 def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
-    """Yield what looks like a password in a value that the rule has masked: that is masked in all files."""
+    """Yield the password-like words of a masked value, which are then masked in all files."""
     for word in {*_WORD.findall(value), *(() if b" " in value or b"/" in value[:1] else (value,))}:
         if looks_like_password(word.decode("latin-1")) or (name != OF_PROCESS and _RANDOM.fullmatch(word)):
             yield word
 
 
 def joined(text: bytes, found: Iterable[Secret]) -> list[Secret]:
-    """Return the secrets in order; those that overlap, or that only blanks separate, are one."""
+    """Sort the secrets, and merge those that overlap or are separated only by blanks."""
     result: list[Secret] = []
     for secret in sorted(found):
         if result and not text[result[-1].end : secret.begin].strip(b" \t"):
@@ -127,7 +127,7 @@ def joined(text: bytes, found: Iterable[Secret]) -> list[Secret]:
 
 
 def _stripped(text: bytes, secret: Secret) -> Secret:
-    """Return a secret without the blanks around it, which are a common fault."""
+    """Trim the blanks around a secret; they stay visible, since stray blanks are a common fault."""
     value = text[secret.begin : secret.end]
     begin = secret.end - len(value.lstrip())
     return secret._replace(begin=begin, end=begin + len(value.strip())) if value.strip() else secret

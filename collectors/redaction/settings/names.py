@@ -1,4 +1,4 @@
-"""What the name of a setting says of its value."""
+"""Infers the kind of a setting's value from its name."""
 
 from enum import Enum
 from functools import lru_cache
@@ -9,11 +9,11 @@ from ha_report.files.safe_regex import when_used
 
 
 class Takes(Enum):
-    """The kind of value that a name announces."""
+    """The kind of value that a setting's name implies."""
 
     UNKNOWN = "anything"
-    SECRET = "a secret"  # noqa: S105 - it is none
-    MAYBE_SECRET = "a secret, or a way to authenticate"  # noqa: S105 - nor is this
+    SECRET = "a secret"  # noqa: S105 - not a password
+    MAYBE_SECRET = "a secret, or a way to authenticate"  # noqa: S105 - not a password
     WORD = "one word: a keyword, an account, a host"
     PATH = "a path"
     AMOUNT = "a number of any size"
@@ -88,7 +88,7 @@ def _secrecy(words: list[str]) -> Takes | None:
 
 
 def _beside_secret(secrecy: Takes, last: str) -> Takes:
-    """Return what a name takes that has the word for a secret before its `last` one, as password_encryption has."""
+    """Classify a name in which a word for a secret precedes the `last` word, as in password_encryption."""
     if last in ("user", "username", "host", "server"):
         return Takes.WORD
     describes = last in _MEASURES or (last.encode() in HARMLESS_LAST and last not in ("id", "name", "number", "num"))

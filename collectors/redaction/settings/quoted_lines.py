@@ -13,15 +13,15 @@ from collectors.redaction.detect import Secret
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
-SHORTEST = 12  # bytes of a line that is found within a text; a shorter one counts only alone, or in quotes
-HEAD = 32  # bytes of a line that are searched for; a quote may be cut off behind them
+SHORTEST = 12  # shorter lines match only as a whole text, or in quotes
+HEAD = 32  # leading bytes of a line that are searched for; a quote may be cut off after them
 MOST_LINES = 100_000
 BLANKS = when_used(rb"\s+")
 CUT = when_used(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
 
 
 class QuotedLines:
-    """The lines that all threads have found."""
+    """The masked lines, shared by all threads."""
 
     def __init__(self) -> None:
         self._lines: dict[bytes, tuple[Secret, ...]] = {}
@@ -33,20 +33,20 @@ class QuotedLines:
         return bool(self._lines)
 
     def learn(self, text: bytes, begin: int, end: int, secrets: Sequence[Secret]) -> None:
-        """Remember the line from `begin` to `end` with its `secrets`: as it stands, and with single blanks."""
+        """Remember the line at `begin`:`end` with its `secrets`, both verbatim and with white space collapsed."""
         if len(self._lines) >= MOST_LINES:
             return
-        cuts = [begin, *(min(max(place, begin), end) for secret in secrets for place in secret[:2]), end]
+        cuts = [begin, *(min(max(offset, begin), end) for secret in secrets for offset in secret[:2]), end]
         pieces = [text[first:last] for first, last in pairwise(cuts)]
         for form in (pieces, [BLANKS.sub(b" ", piece) for piece in pieces]):
-            line, places = _joined([form[0].lstrip(), *form[1:-1], form[-1].rstrip()], secrets)
+            line, spans = _joined([form[0].lstrip(), *form[1:-1], form[-1].rstrip()], secrets)
             with self._lock:
-                self._lines.setdefault(line, places)
+                self._lines.setdefault(line, spans)
                 if len(line) < SHORTEST:
-                    self._lines.setdefault(b'"%b"' % line, tuple(place.moved(1) for place in places))
+                    self._lines.setdefault(b'"%b"' % line, tuple(span.moved(1) for span in spans))
 
     def learn_beginning(self, line: bytes, length: int) -> None:
-        """Remember a line that is known also as it is quoted with only its first `length` bytes."""
+        """Also remember a known line truncated to `length` bytes, as a report may quote it."""
         if secrets := [secret for secret in self._lines.get(line, ()) if secret.begin < length]:
             self.learn(line, 0, length, secrets)
 
@@ -81,10 +81,10 @@ def _is_searched(line: bytes) -> bool:
 
 
 def _joined(pieces: Sequence[bytes], secrets: Sequence[Secret]) -> tuple[bytes, tuple[Secret, ...]]:
-    """Return a line of pieces of which every second one is a secret, and the places of these in it."""
-    places, end = [], 0
+    """Join pieces that alternate between plain text and secrets; return the line and the secrets' new spans."""
+    spans, end = [], 0
     for before, value, secret in zip(pieces[::2], pieces[1::2], secrets, strict=False):
         begin = end + len(before)
         end = begin + len(value)
-        places.append(secret._replace(begin=begin, end=end, starts=0))
-    return b"".join(pieces), tuple(places)
+        spans.append(secret._replace(begin=begin, end=end, starts=0))
+    return b"".join(pieces), tuple(spans)

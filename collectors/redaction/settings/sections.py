@@ -1,4 +1,4 @@
-"""Tells which files, and which parts of files, are configurations of services.
+"""Identifies the files, and sections of files, that are service configurations.
 
 Sources: `titled` and `show_file` of the collector; log_cmd and conf_files in supportconfig.rc of supportutils.
 """
@@ -47,7 +47,7 @@ def _is_configuration(path: str) -> bool:
 
 
 class Sections:
-    """Follows a file for which `has_configuration` holds through the files that are joined in it."""
+    """Splits a concatenated file into its configuration files, block by block."""
 
     def __init__(self, head: bytes, known: KnownNames) -> None:
         self._known = known

@@ -14,7 +14,7 @@ from ha_report.files.sudo_arguments import Span, looks_generated
 
 
 class KnownNames(NamedTuple):
-    """What a bundle calls things, in lower case."""
+    """The names that occur in a bundle, in lower case."""
 
     nodes: AbstractSet[str] = frozenset()
     others: AbstractSet[str] = frozenset()  # hosts, accounts and resources
@@ -62,8 +62,8 @@ _LOGIN = when_used(
     r"(?<![\w/.-])(?:admin|administrator|root|user|guest|monitor|operator|test)[:%][^/]|^(?:[^:/]*:){3}[^/]*$"
 )
 _SHORTEST_PASSWORD = 8
-_MOST_SIGNS = 4  # a word of more, without a letter, may be a password
-_LONGEST = 1000  # characters of a word that is looked at
+_MOST_SIGNS = 4  # a longer run of symbols may be a password
+_LONGEST = 1000  # longer words are masked whole
 
 
 def looks_like_password(word: str) -> bool:
@@ -79,7 +79,7 @@ def has_token(name: str) -> bool:
 
 
 def is_no_secret(value: str) -> bool:
-    """Return whether the value of a name such as `password` only says that there is none, or where it is."""
+    """Return whether a secret setting's value is just a switch, a file path, a variable or a mask."""
     path = value.removeprefix("<").removeprefix("file:")
     is_file = _USUAL_FOLDER.match(path) and (_FILE.fullmatch(path) or path.startswith("/dev/")) and _is_plain(path)
     is_reference = _VARIABLE.fullmatch(value) and (value.startswith("${") or "_" in value)
@@ -105,7 +105,7 @@ def private_parts(word: str, kind: Takes, known: KnownNames) -> Iterator[Span]:
 
 
 def _around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
-    """Yield the word without the nodes and addresses in it: nodes may differ in these, and be set up alike."""
+    """Yield the spans of a word around node names and addresses, which stay visible so that nodes can be compared."""
     kept = [found.span() for found in _IPV4.finditer(word)]
     for node in known.nodes:
         begin = word.lower().find(node)
@@ -114,7 +114,7 @@ def _around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
             kept.append((begin, end))
     done = 0
     for begin, end in (*sorted(kept), (len(word), len(word))):
-        first, last = done + (done > 0), begin - (begin < len(word))  # the sign next to each stays, too
+        first, last = done + (done > 0), begin - (begin < len(word))  # keep the adjacent separator too
         if first < last and (not kept or not is_harmless(word[first:last], Takes.UNKNOWN, known)):
             yield first, last
         done = max(done, end)

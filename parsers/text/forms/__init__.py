@@ -1,1 +1,1 @@
-"""The forms in which programs and people save text, each with its sign and the way back."""
+"""Detects and undoes the ways in which text gets wrapped or distorted: mails, web pages, exports and pastes."""

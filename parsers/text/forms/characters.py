@@ -28,7 +28,7 @@ _ESCAPED = (("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\r", ""))
 
 
 def _has_references(head: str) -> bool:
-    """Return whether a character is always escaped: XML, and logs that quote it, contain it plain as well."""
+    """Return whether some character occurs only as an HTML entity; XML, and logs that quote it, also have it literally."""
     if "&" not in head or head.lstrip().startswith("<"):
         return False
     characters = {_unescaped(reference) for reference in _REFERENCE.findall(head)}
@@ -36,14 +36,14 @@ def _has_references(head: str) -> bool:
 
 
 def _unescaped(text: str) -> str:
-    """Return a text without references, also where the references were escaped themselves."""
+    """Unescape HTML entities, including doubly escaped ones."""
     while _REFERENCE.search(text):
         text = html.unescape(text)
     return text
 
 
 def _as_saved(found: re.Match[str]) -> str:
-    """Return the characters that were misread; those found if they are no UTF-8."""
+    """Repair UTF-8 that was decoded as Windows-1252; return the match unchanged if that fails."""
     try:
         return found[0].encode("cp1252").decode("utf-8")
     except UnicodeError:

@@ -1,7 +1,7 @@
-"""Makes a log of what a log viewer exports, be it a table, JSON or YAML: its lines in order, each with its time.
+"""Converts the entries that a log viewer exports (as a table, JSON or YAML) into chronological log lines.
 
-A form of export only finds the entries.  Viewers list the newest first (`gcloud logging read --order`, `direction` of
-Loki's query_range), several streams one after the other, or in no order.
+Each export format only extracts the entries; this module sorts them.  Viewers may list the newest first (`gcloud
+logging read --order`, `direction` of Loki's query_range), one stream after another, or in no order.
 """
 
 import marshal
@@ -16,17 +16,17 @@ from parsers.logs.clock import DAY, LineTime, in_nearest_year, timed_lines, zone
 from parsers.text.forms.model import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, readings_of
 
-_IN_MEMORY = 16 << 20  # bytes of entries; more wait in a file
-_MOSTLY = 4  # times as many steps go in one direction as in the other
+_IN_MEMORY = 16 << 20  # bytes; more are spooled to a file
+_MOSTLY = 4  # a direction dominates if it has this many times as many steps as the other
 
 
 class Entry(NamedTuple):
     """An entry of an export, or a line between its entries."""
 
-    place: int  # line of the file
+    line_number: int  # line of the file
     text: str
     time: str = ""  # as the viewer wrote it
-    header: str | None = None  # what stands between time and text in a log; None if the text is a whole line
+    header: str | None = None  # host and program, as in syslog; None if `text` is a complete log line
     zone: str = ""  # the label of the time's column
 
 
@@ -35,7 +35,7 @@ class DamagedExportError(ValueError):
 
 
 class Export(NamedTuple):
-    """A form in which a program lists the entries of a log."""
+    """An export format of a log viewer."""
 
     name: str
     has_sign: Callable[[str], bool]  # whether the beginning of a text has this form
@@ -45,7 +45,7 @@ class Export(NamedTuple):
 
 
 class ExportFacts:
-    """What an export shows besides its lines."""
+    """The date and zone clues, and any damage, found in an export."""
 
     def __init__(self) -> None:
         self.dates: list[int] = []  # of lines that have no year themselves, naive
@@ -56,7 +56,7 @@ class ExportFacts:
 
 
 def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool = True) -> Iterator[NumberedLine]:
-    """Yield the lines of the log in an export, the oldest first, and add to `facts` what else it shows."""
+    """Yield the log lines of an export, oldest first, and record its date and zone clues in `facts`."""
     with SpooledTemporaryFile(_IN_MEMORY) as file:
         spool = _Spool(file)
         try:
@@ -69,31 +69,31 @@ def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool =
         times = spool.times[reading]
         order = _order(times, spool.example) if of_viewer else range(len(times))
         for group in (0, *(number + 1 for number in order)):
-            yield from ((place, texts[reading]) for place, *texts in spool.group(group))
+            yield from ((line_number, texts[reading]) for line_number, *texts in spool.group(group))
 
 
 class _Spool:
-    """Keeps entries until all are known, in groups: one with a time, and those without a time that follow it.
+    """Buffers entries for sorting, in groups: a timed entry, and the untimed ones that follow it.
 
-    Of each there are two readings, with the likelier and with the other order of day and month.
+    Each entry is stored in two readings, one for each order of day and month; the likelier comes first.
     """
 
     def __init__(self, file: IO[bytes]) -> None:
-        self.times = array("q"), array("q")  # of the groups but the first, which has what precedes the first time
+        self.times = array("q"), array("q")  # per group, except group 0, which precedes the first time
         self.example: WrittenTime | None = None
         self.has_headers = False
         self._file = file
         self._ends = array("q", [0])
         self._group: list[tuple[int, str, str]] = []
-        self._doubtful: tuple[str, Sequence[WrittenTime]] | None = None  # a time that has two readings
-        self._proofs = {True: 0, False: 0}  # dates that can only be read with the day first, or only without
-        self._latest: tuple[WrittenTime, str] | None = None  # of the whole lines
+        self._ambiguous: tuple[str, Sequence[WrittenTime]] | None = None  # a time that has two readings
+        self._day_first_votes = {True: 0, False: 0}  # counts of unambiguous dates, by whether the day comes first
+        self._latest: tuple[WrittenTime, str] | None = None  # the latest entry that is a complete log line
 
     def add(self, entry: Entry) -> None:
         """Add the next entry."""
         readings = readings_of(entry.time, entry.zone) if entry.time else ()
         if not readings:
-            self._group.append((entry.place, entry.text, entry.text))
+            self._group.append((entry.line_number, entry.text, entry.text))
             return
         self._write_group()
         self._note(entry, readings)
@@ -103,16 +103,16 @@ class _Spool:
         first, second = (
             entry.text if entry.header is None else f"{time.text} {entry.header}{entry.text}" for time in both
         )
-        self._group.append((entry.place, first, first if len(readings) == 1 else second))
+        self._group.append((entry.line_number, first, first if len(readings) == 1 else second))
 
     def _note(self, entry: Entry, readings: Sequence[WrittenTime]) -> None:
         time = self.example = readings[0]
         self.has_headers |= entry.header is not None
         if len(readings) > 1:
-            self._doubtful = self._doubtful or (entry.time, readings)
+            self._ambiguous = self._ambiguous or (entry.time, readings)
             return
         if time.day_first is not None:
-            self._proofs[time.day_first] += 1
+            self._day_first_votes[time.day_first] += 1
         if entry.header is None and (self._latest is None or time.moment > self._latest[0].moment):
             self._latest = time, entry.text
 
@@ -121,34 +121,34 @@ class _Spool:
         self._group = []
 
     def finish(self, facts: ExportFacts) -> int:
-        """Add year, zone and doubts to `facts`; return which of the two readings counts."""
+        """Add the year, zone and any ambiguity to `facts`; return the index of the reading to use."""
         self._write_group()
         if self._latest is not None:
             _add_clues(self._latest[0].moment, self._latest[1], facts)
-        if self._doubtful is None:
+        if self._ambiguous is None:
             return 0
-        written, readings = self._doubtful
-        if self._proofs[True] != self._proofs[False]:
-            return int(readings[0].day_first != (self._proofs[True] > self._proofs[False]))
-        spans = [max(times) - min(times) for times in self.times]  # the wrong reading makes a month of a day
+        written, readings = self._ambiguous
+        if self._day_first_votes[True] != self._day_first_votes[False]:
+            return int(readings[0].day_first != (self._day_first_votes[True] > self._day_first_votes[False]))
+        spans = [max(times) - min(times) for times in self.times]  # the wrong reading stretches days into months
         reading = int(spans[1] < spans[0])
         if self.has_headers:
             facts.two_ways = written, readings[reading].text.partition("T")[0]
         return reading
 
     def group(self, number: int) -> list[tuple[int, str, str]]:
-        """Return the place and both readings of each line of a group."""
+        """Return the line number and both readings of each line of a group."""
         self._file.seek(self._ends[number])
         lines: list[tuple[int, str, str]] = marshal.loads(self._file.read(self._ends[number + 1] - self._ends[number]))  # noqa: S302 - written above
         return lines
 
 
 def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
-    """Return the numbers of entries from the oldest on; those of one time stay as they were written."""
+    """Return the indexes of the entries in chronological order; ties keep their logging order."""
     forward = sum(earlier < later for earlier, later in pairwise(times))
     back = sum(earlier > later for earlier, later in pairwise(times))
     numbers = range(len(times))
-    if example is None or forward >= back * _MOSTLY:  # a few steps back are those of a clock
+    if example is None or forward >= back * _MOSTLY:  # a few backward steps are clock adjustments
         return numbers
     numbers = numbers[::-1] if back >= forward else numbers
     is_ordered = not example.moment.absolute and back >= forward * _MOSTLY
@@ -156,11 +156,11 @@ def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
 
 
 def _add_clues(viewed: LineTime, line: str, facts: ExportFacts) -> None:
-    """Add the year and the zone of a line, if the viewer's time is that of the line."""
-    own = next((moment for _, _, moment, _ in timed_lines([line])), None)
-    if own is None or own.absolute or not viewed.dated:
+    """Infer a line's year and zone by comparing its own timestamp with the viewer's."""
+    logged = next((moment for _, _, moment, _ in timed_lines([line])), None)
+    if logged is None or logged.absolute or not viewed.dated:
         return
-    naive_us = own.time_us if own.dated else in_nearest_year(own.time_us, viewed.time_us)
+    naive_us = logged.time_us if logged.dated else in_nearest_year(logged.time_us, viewed.time_us)
     if abs(naive_us - viewed.time_us) <= DAY:
         facts.dates.append(naive_us)
         offset_s = zone_difference_s(naive_us - viewed.time_us, VIEWER_LAG_S)

@@ -14,8 +14,8 @@ from parsers.text.forms.model import Lines
 
 _DELIMITERS = ",;\t|"
 _LONGEST_HEADER = 4096  # characters; longer lines are data
-_ROWS = 30  # that show what the columns of a table without known names contain
-_HEADINGS = 4  # lines that may stand above the rows: Grafana lists labels and limits there
+_ROWS = 30  # examined to identify unnamed columns
+_HEADINGS = 4  # lines that may appear above the rows: Grafana lists labels and limits there
 _FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
 
 _PAIR = when_used(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
@@ -78,48 +78,48 @@ def _from_table(lines: Lines) -> Iterator[Entry]:
         yield from (Entry(*line) for line in chain(first, rest))
         return
     delimiter, columns = layout
-    place = 0
+    line_number = 0
 
     def texts() -> Iterator[str]:
-        nonlocal place
+        nonlocal line_number
         for number, text in chain(first[1:] if _by_names([first[0][1]]) else first, rest):
-            place = place or number
+            line_number = line_number or number
             yield text + "\n"
 
     try:
         for row in csv.reader(texts(), delimiter=delimiter):
-            yield row_entry(place, row, columns)
-            place = 0
+            yield row_entry(line_number, row, columns)
+            line_number = 0
     except csv.Error as problem:
-        raise DamagedExportError(f"the table is damaged in line {place}") from problem
+        raise DamagedExportError(f"the table is damaged in line {line_number}") from problem
 
 
-def _pairs_entry(place: int, text: str) -> Entry | None:
+def _pairs_entry(line_number: int, text: str) -> Entry | None:
     """Return the entry in a line such as `time=... host=node02 msg="..."`; None for any other line."""
     pairs = {found[1]: found[2] if found[2] is not None else found[3] for found in _PAIR.finditer(text)}
     columns = columns_by_name(pairs) if text[:1].isalpha() and "=" in text[:40] else None
     if columns is None or columns.time is None:
         return None
-    return row_entry(place, [value.replace('\\"', '"') for value in pairs.values()], columns)
+    return row_entry(line_number, [value.replace('\\"', '"') for value in pairs.values()], columns)
 
 
 def _from_results(lines: Lines) -> Iterator[Entry]:
-    """Yield the rows of a table in XML; a value may have marks inside, and several lines."""
+    """Yield the rows of Splunk's XML; a value may contain markup and span lines."""
     fields: dict[str, list[str]] = {}
     value: list[str] = []
-    place = 0
+    line_number = 0
     for number, text in lines:
         for part in _XML_PART.finditer(f"{text}\n"):
             if part["name"] is not None:
-                value, place = fields.setdefault(part["name"], []), place or number
+                value, line_number = fields.setdefault(part["name"], []), line_number or number
             elif part["text"] is not None:
                 value.append(unescape(part["text"]))
             elif part["end"] == "</result>":
                 if columns := columns_by_name(fields):
-                    yield row_entry(place, ["".join(pieces) for pieces in fields.values()], columns)
+                    yield row_entry(line_number, ["".join(pieces) for pieces in fields.values()], columns)
                 elif "_raw" in fields:
-                    yield Entry(place, "".join(fields["_raw"]).strip())
-                fields, place = {}, 0
+                    yield Entry(line_number, "".join(fields["_raw"]).strip())
+                fields, line_number = {}, 0
             elif part["end"]:
                 value = []
 

@@ -1,4 +1,4 @@
-"""Takes the text out of saved web pages, such as those of ticket systems."""
+"""Extracts the text from saved web pages, such as those of ticket systems."""
 
 import re
 from collections.abc import Iterator
@@ -18,10 +18,10 @@ _TAG = when_used(r"<(?:p|br|div|pre|code)\b[^<>]{0,200}>", re.IGNORECASE)
 
 
 def _shown(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
-    """Return the lines that a page shows, each with the number of that of `lines` on which it begins."""
+    """Return the visible lines of a page, with their original line numbers from `lines`."""
     from parsers.text.forms.page_text import shown_lines  # noqa: PLC0415 - few inputs are pages
 
-    return [(lines[min(place, len(lines)) - 1][0], text) for place, text in shown_lines(page)]
+    return [(lines[min(line_number, len(lines)) - 1][0], text) for line_number, text in shown_lines(page)]
 
 
 def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
@@ -30,7 +30,7 @@ def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
 
 
 def _is_xml_page(head: str) -> bool:
-    """Return whether a text is XML that has no reader; people write "<snip>", but do not end it."""
+    """Return whether a text is XML of an unknown format; a lone "<snip>" without a closing tag is not."""
     start = head.lstrip("\ufeff \t\r\n")
     return _XML.match(start) is not None and "</" in start and xml_format(start) is None
 

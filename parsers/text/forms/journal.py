@@ -1,6 +1,6 @@
 """Turns journalctl's output formats that are not syslog lines into such lines.
 
-Each stands where the message of its entry stands.  Sources: systemd's docs/JOURNAL_EXPORT_FORMATS.md, and
+Each line gets the line number of its entry's MESSAGE field.  Sources: systemd's docs/JOURNAL_EXPORT_FORMATS.md, and
 src/shared/logs-show.c (output_verbose, output_json, output_short).
 """
 
@@ -42,8 +42,8 @@ def _json_entry(entry: list[NumberedLine]) -> Iterable[NumberedLine]:
         fields = json.loads("\n".join(text for _, text in entry))
     except (ValueError, RecursionError):  # torn by a crash
         return entry
-    place = next((number for number, text in entry if text.lstrip().startswith('"MESSAGE"')), entry[0][0])
-    return [(place, journal_line({name: value_text(value) for name, value in fields.items()}))]
+    line_number = next((number for number, text in entry if text.lstrip().startswith('"MESSAGE"')), entry[0][0])
+    return [(line_number, journal_line({name: value_text(value) for name, value in fields.items()}))]
 
 
 def value_text(value: Any) -> str:
@@ -58,19 +58,19 @@ def value_text(value: Any) -> str:
 def _from_export(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the entries of -o export; an empty line ends each."""
     fields: dict[str, str] = {}
-    place, last, numbered = 0, 0, iter(lines)
+    line_number, last, numbered = 0, 0, iter(lines)
     for number, raw in numbered:
         last, text = number, raw.removesuffix("\r")
         found = _FIELD.fullmatch(text)
         if found is not None:
             value = found[2] if found[2] is not None else _binary_value(numbered)
-            place = number if found[1] == "MESSAGE" or not fields else place
+            line_number = number if found[1] == "MESSAGE" or not fields else line_number
             fields[found[1]] = value
         elif fields:
-            yield place, journal_line(fields)
+            yield line_number, journal_line(fields)
             fields = {}
     if fields:
-        yield place or last, journal_line(fields)
+        yield line_number or last, journal_line(fields)
 
 
 def _binary_value(lines: Iterator[NumberedLine]) -> str:
@@ -87,24 +87,24 @@ def _binary_value(lines: Iterator[NumberedLine]) -> str:
 def _from_verbose(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the entries of -o verbose: a line with the time, then the fields, indented by four columns."""
     fields: dict[str, str] = {}
-    place, name = 0, ""
+    line_number, name = 0, ""
     for number, text in lines:
         begin = _VERBOSE.match(text)
         found = _FIELD.fullmatch(text[4:]) if text.startswith("    ") else None
         if begin or not text.startswith("    "):
             if fields:
-                yield place, journal_line(fields)
-            fields, place = ({"__REALTIME_TIMESTAMP": str(int(begin[1], 16))}, number) if begin else ({}, number)
+                yield line_number, journal_line(fields)
+            fields, line_number = ({"__REALTIME_TIMESTAMP": str(int(begin[1], 16))}, number) if begin else ({}, number)
             if not begin and text:
                 yield number, text
         elif found and found[2] is not None:
             name = found[1]
             fields[name] = found[2]
-            place = number if name == "MESSAGE" else place
+            line_number = number if name == "MESSAGE" else line_number
         elif name in fields:
             fields[name] += "\n" + text.strip()
     if fields:
-        yield place, journal_line(fields)
+        yield line_number, journal_line(fields)
 
 
 def _with_iso_time(text: str) -> str:

@@ -1,8 +1,8 @@
-"""Takes logs and outputs out of JSON: lines and answers of log servers, results of Ansible, recordings of asciinema.
+"""Extracts logs and outputs from JSON: lines and answers of log servers, results of Ansible, recordings of asciinema.
 
-An entry is an object, or a list.  The names of a list's items stand in `columns` before it (Azure Monitor's query API) or
-beside each value (GetQueryResults of CloudWatch Logs); Loki's query_range gives a time and a line after the labels of
-their `stream`.  `fields` of Elasticsearch has each value in a list.
+An entry is an object, or a list.  The names of a list's items appear in `columns` before it (Azure Monitor's query API)
+or beside each value (GetQueryResults of CloudWatch Logs); Loki's query_range gives a time and a line after the labels
+of their `stream`.  `fields` of Elasticsearch has each value in a list.
 """
 
 import json
@@ -24,9 +24,9 @@ _ANSIBLE = when_used(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")
 _NEXT = when_used(r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))')  # an object, a string or a row
 _COLON = when_used(r"\s{0,200}:\s{0,200}")
 _HEADINGS = ("columns", "fields", "stream")  # keys whose values describe the rows that follow
-_LONGEST = (1 << 12, 1 << 18)  # characters of most entries, and of any; what is longer contains entries
-_MOST_VAIN = 20_000  # objects in a row without text for a reader
-_MOST = 0.5  # of a document are the lines that were printed
+_LONGEST = (1 << 12, 1 << 18)  # typical and maximum length of an entry; anything longer is a container
+_MOST_VAIN = 20_000  # consecutive values without log text, after which the search ends
+_MOST = 0.5  # of a document must be command output
 _FEWEST = 3  # lines of a log; a program may quote one
 _SHOWN = 50  # lines of a document that show whether it contains a log
 _RECORDING = when_used(r'\{"version": ?[123], .*"(?:width|term)":')
@@ -34,7 +34,7 @@ _DECODER = json.JSONDecoder(strict=False)
 
 
 def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
-    """Return the value that begins there, and where it ends; None for a damaged one."""
+    """Decode the JSON value at `begin`; return it with its end offset, or None if it is damaged."""
     try:
         return _DECODER.raw_decode(text, begin)
     except (ValueError, RecursionError):
@@ -42,19 +42,19 @@ def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
 
 
 def _short_value(text: str, begin: int) -> tuple[Any, int]:
-    """Return the object or list that begins there, and where it ends; None for one that is too long for an entry."""
+    """Decode the object or list at `begin` and return it with its end; the value is None if it is too long."""
     for size in _LONGEST:
         if found := _object(text[begin : begin + size]):
             return found[0], begin + found[1]
     return None, begin + 1
 
 
-def _entry(place: int, value: Any) -> Entry | None:
-    """Return the entry that an object is; None if it is none."""
+def _entry(line_number: int, value: Any) -> Entry | None:
+    """Convert a JSON object to a log entry; None if it is not one."""
     if not isinstance(value, dict):
         return None
     if "MESSAGE" in value and "__REALTIME_TIMESTAMP" in value:
-        return Entry(place, journal_line({name: value_text(item) for name, item in value.items()}))
+        return Entry(line_number, journal_line({name: value_text(item) for name, item in value.items()}))
     try:
         fields = _flat(value.get("_source") or value.get("result") or value)
     except RecursionError:
@@ -64,11 +64,13 @@ def _entry(place: int, value: Any) -> Entry | None:
     if columns is None or not isinstance(message, str):
         return None
     has_source = columns.host is not None or columns.program is not None or is_line(message)
-    return row_entry(place, ["" if cell is None else str(cell) for cell in cells], columns) if has_source else None
+    return (
+        row_entry(line_number, ["" if cell is None else str(cell) for cell in cells], columns) if has_source else None
+    )
 
 
 def _flat(entry: Any, name: str = "") -> dict[str, Any]:
-    """Return the values of an object and of those in it, by names such as "host.name"."""
+    """Flatten nested objects into dotted names such as "host.name"."""
     if not isinstance(entry, Mapping):
         return {name: entry[0] if isinstance(entry, list) and len(entry) == 1 else entry}
     return {
@@ -91,41 +93,43 @@ def _named(row: Any, heading: Any) -> Any:
     return {"stream": heading, "timestamp": row[0], "message": row[1]} if is_stream else None
 
 
-def _json_entry(place: int, text: str) -> Entry | None:
+def _json_entry(line_number: int, text: str) -> Entry | None:
     found = _object(text.lstrip()) if text.lstrip().startswith("{") else None
-    return found and _entry(place, found[0])
+    return found and _entry(line_number, found[0])
 
 
 def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
-    """Yield the log entries (True) and printed lines in a document, which may be cut off; their places are characters."""
-    place, vain, heading, printed = 0, 0, None, set[str]()
-    while (found := _NEXT.search(text, place)) and vain < _MOST_VAIN:
-        place, vain = found.start(), vain + 1
+    """Yield (entry, is_log_entry) for the texts in a possibly truncated document; `line_number` holds a character offset."""
+    offset, misses, heading, printed = 0, 0, None, set[str]()
+    while (found := _NEXT.search(text, offset)) and misses < _MOST_VAIN:
+        offset, misses = found.start(), misses + 1
         if found[0] != '"':
-            value, end = _short_value(text, place)
-            if entry := _entry(place, _named(value, heading)):
+            value, end = _short_value(text, offset)
+            if entry := _entry(offset, _named(value, heading)):
                 yield entry, True
-                vain = 0
-            place = end if entry else place + 1
+                misses = 0
+            offset = end if entry else offset + 1
             continue
-        value, end = _object(text, place) or (None, place + 1)
+        value, end = _object(text, offset) or (None, offset + 1)
         if value is None:  # cut off within the string
-            value, end = (_object(text[place:].rstrip("\\") + '"') or ("", 0))[0], len(text)
+            value, end = (_object(text[offset:].rstrip("\\") + '"') or ("", 0))[0], len(text)
         lines = value.split("\n")
         if colon := _COLON.match(text, end):
             if value in _HEADINGS:
                 heading, after = _short_value(text, colon.end())
                 end = after if isinstance(heading, list) else end
-        elif len(lines) > 1 or (_is_item(text, place) and value not in printed and not value.isdigit()):
+        elif len(lines) > 1 or (_is_item(text, offset) and value not in printed and not value.isdigit()):
             printed.update(lines)  # Ansible repeats them as stdout_lines
-            yield from ((Entry(place, line), False) for line in lines)
-            vain = 0
-        place = end
+            yield from ((Entry(offset, line), False) for line in lines)
+            misses = 0
+        offset = end
 
 
-def _is_item(text: str, place: int) -> bool:
+def _is_item(text: str, offset: int) -> bool:
     """Return whether a string is an item of a list, not the value of a key."""
-    return text[max(place - 200, 0) : place].rstrip()[-1:] in ("[", ",") and "{" not in text[max(place - 2, 0) : place]
+    return (
+        text[max(offset - 200, 0) : offset].rstrip()[-1:] in ("[", ",") and "{" not in text[max(offset - 2, 0) : offset]
+    )
 
 
 def _is_document(head: str) -> bool:
@@ -138,7 +142,9 @@ def _is_document(head: str) -> bool:
         return False
     lines = joined(log_lines(shown, ExportFacts()))
     # A program may quote some lines of a log among values of its own.
-    return (bool(entries) or len(lines) > min(shown[-1].place + len(lines), len(head)) * _MOST) and is_known(lines)
+    return (bool(entries) or len(lines) > min(shown[-1].line_number + len(lines), len(head)) * _MOST) and is_known(
+        lines
+    )
 
 
 def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator[Entry]:
@@ -147,7 +153,7 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
     begins = [0, *accumulate(len(text) + 1 for _, text in raw)]
     for entry, is_entry in _texts_of(joined(raw)):
         if is_entry or not only_entries:
-            yield entry._replace(place=raw[min(bisect_right(begins, entry.place), len(raw)) - 1][0])
+            yield entry._replace(line_number=raw[min(bisect_right(begins, entry.line_number), len(raw)) - 1][0])
 
 
 def _from_recording(lines: Lines) -> Iterator[NumberedLine]:

@@ -1,4 +1,4 @@
-"""Says whether a text can be read as it is, so that no more has to be undone."""
+"""Decides whether a text is already in a readable format, so that it needs no further conversion."""
 
 import re
 from functools import lru_cache
@@ -13,7 +13,7 @@ XML_BEGIN = when_used(r"^[ \t\ufeff]*<(\?xml|cib|crm_mon|pacemaker-result)\b", r
 
 
 def xml_begin(text: str) -> re.Match[str] | None:
-    """Return where the first line begins that begins a document of Pacemaker; None if there is none."""
+    """Find the first line that starts a Pacemaker XML document; None if there is none."""
     return XML_BEGIN.search(text) if any(f"<{root}" in text for root in _ROOTS) else None
 
 

@@ -11,7 +11,7 @@ from parsers.text.forms.export import Entry
 from parsers.text.forms.log_line import syslog_header
 from parsers.text.written_times import readings_of
 
-# Names of columns and keys, in lower case and without the names of what contains them: "host.name" is "name" of "host".
+# Column and key names in lower case.  Dotted names are matched in full first, then by their last part.
 _MESSAGES = (
     "message", "_raw", "msg", "log", "line", "event", "text", "content", "body", "log_message", "textpayload", "syslogmessage", "@message", "short_message",
 )  # fmt: skip
@@ -33,12 +33,12 @@ _HEADER = when_used(
 )
 _TAG = when_used(r"(?P<program>[\w./-]{1,60})(?:\([^()\s]{1,100}\))?(?:\[\d*\])?:?(?P<more> .*)?", re.DOTALL)
 _WORD = when_used(r"[\w.-]{1,253}")
-# Priorities and facilities of syslog(3), which are no hosts.
+# Priorities and facilities of syslog(3), which are not hosts.
 _SYSLOG_WORDS = frozenset(
     "emerg alert crit critical err error warn warning notice info debug kern user mail daemon auth syslog lpr news uucp cron authpriv ftp".split()
     + [f"local{number}" for number in range(8)]
 )
-_MOST = 0.6  # of the cells of a column show what it contains
+_MOST = 0.6  # of a column's cells must match to identify it
 _BOM = "\ufeff"
 
 
@@ -56,7 +56,7 @@ class Columns(NamedTuple):
 def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) -> Columns | None:
     """Return the columns of a table of log entries; None for any other table.
 
-    Of several that may be the message, the one with most text in `rows` is taken.
+    If several columns could be the message, the one with the most text in `rows` is used.
     """
     columns, texts = _named_columns(tuple(names))
     if columns is None or not rows or len(texts) <= 1:
@@ -68,7 +68,7 @@ def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) ->
 
 @lru_cache(maxsize=64)
 def _named_columns(names: tuple[str, ...]) -> tuple[Columns | None, list[int]]:
-    """Return the columns with these names, and all that may be the message."""
+    """Identify the columns by name; also return the indexes of all possible message columns."""
     bare = [
         re.sub(r"\s*[\[(].*", "", name.strip().strip(_BOM + '"`')).lower().removeprefix("fields.") for name in names
     ]
@@ -127,16 +127,16 @@ def is_line(message: str) -> bool:
     return _HEADER.match(message) is not None
 
 
-def row_entry(place: int, row: Sequence[str], columns: Columns) -> Entry:
+def row_entry(line_number: int, row: Sequence[str], columns: Columns) -> Entry:
     """Return the entry in a row; its message may be a whole line itself, or begin with the program."""
     message, time, host, program, pid = (
         row[column].strip().replace("\n", " ") if column is not None and column < len(row) else ""
         for column in columns[:5]
     )
     if not message:
-        return Entry(place, " ".join(filter(None, row)))
+        return Entry(line_number, " ".join(filter(None, row)))
     if is_line(message):
-        return Entry(place, message, time, None, columns.zone)
+        return Entry(line_number, message, time, None, columns.zone)
     if not program and (found := _tag(message)):
         program, message = message[: found.start("more")], found["more"].strip()
-    return Entry(place, message, time, syslog_header(host, program.removesuffix(":") or "-", pid), columns.zone)
+    return Entry(line_number, message, time, syslog_header(host, program.removesuffix(":") or "-", pid), columns.zone)

@@ -1,4 +1,4 @@
-"""Knows lines of logs, and writes the fields of a log entry as one (parsers.logs.formats)."""
+"""Recognises log text, and formats the fields of a log entry as a syslog line."""
 
 import re
 from collections.abc import Mapping
@@ -28,13 +28,13 @@ def is_log(head: str) -> bool:
 
 
 def syslog_header(host: str | None, program: str | None, pid: str | None) -> str:
-    """Return what stands between the time and the message of a syslog line."""
+    """Return the host, program and PID part of a syslog line."""
     tag = (program or "journal").replace(" ", "_")
     return f"{host or '-'} {tag}{f'[{pid or str()}]' if '[' not in tag else ''}: "
 
 
 def iso_time(microseconds: str | None) -> str | None:
-    """Return the time so many microseconds after 1970 as ISO 8601; None if that is no time."""
+    """Format microseconds since 1970 as ISO 8601; None if the value is invalid."""
     try:
         return instant(int(microseconds or "")).isoformat()
     except (ValueError, OverflowError):

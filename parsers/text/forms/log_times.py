@@ -1,4 +1,4 @@
-"""Logs whose times are written in another way than syslog's, or run backwards."""
+"""Normalises logs with non-syslog timestamps, and logs in reverse order."""
 
 from collections.abc import Iterator
 
@@ -12,15 +12,15 @@ from parsers.text.forms.model import Lines, joined
 from parsers.text.written_times import split_time
 
 _CLOCK = when_used(r"\d:\d\d:\d\d")
-_FARTHEST = 50  # characters before the end of a time
+_FARTHEST = 50  # a timestamp must end within this many characters
 _FACILITY = when_used(r"(?<= )<?(?:kern|user|mail|daemon|auth|authpriv|syslog|cron|local\d)\.[a-z]{3,7}>? ")
 _TAG = when_used(r" [\w./()-]{1,100}\[\d+\]: ")  # of a line without a host
-_FEWEST_STEPS = 2  # back in time; one is a clock that was set
+_FEWEST_STEPS = 2  # backward steps; a single one is a clock adjustment
 _MOSTLY = 5  # times as many steps go back as forward
 
 
 def _with_other_times(lines: Lines) -> Iterator[Entry]:
-    """Yield lines apart from the time with which they begin, and without syslog's facility."""
+    """Split each line into its leading timestamp and the rest, dropping the syslog facility."""
     for number, text in lines:
         found = split_time(text)
         if found is None:
@@ -31,7 +31,7 @@ def _with_other_times(lines: Lines) -> Iterator[Entry]:
 
 
 def _is_other_time(head: str) -> bool:
-    """Return whether most lines begin with a time that a log does not have in this form."""
+    """Return whether most lines begin with a timestamp in a non-syslog format."""
     lines = first_lines(head)
     if sum(_CLOCK.search(line, 0, _FARTHEST) is not None for line in lines) * 2 <= len(lines) or is_log(head):
         return False

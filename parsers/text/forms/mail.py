@@ -1,4 +1,4 @@
-"""Takes the text out of a saved mail, whatever it is encoded by (RFC 2045, RFC 3676)."""
+"""Extracts the text of a saved mail, in any transfer encoding (RFC 2045, RFC 3676)."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _ENCODED = when_used(
 )
 
 _UU_BEGIN = when_used(r"^begin [0-7]{3,4} \S.*$", re.MULTILINE)
-_QUOTED = when_used(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that goes on
+_QUOTED = when_used(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that continues
 _NOT_QUOTED = when_used(r"=(?![0-9A-F]{2}|\r?$)", re.MULTILINE)
 _LARGEST = 64 << 20  # bytes of an attached file that are read
 
@@ -58,7 +58,7 @@ def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
 
 
 def _text_parts(mail: Message) -> list[Message]:
-    """Return the parts that are text, and attached files; those in HTML only if they are not there as plain text, too."""
+    """Return the text parts and attachments; HTML parts only if there is no plain text."""
     parts = [part for part in mail.walk() if part.get_content_maintype() == "text" or part.get_filename()]
     plain = [part for part in parts if part.get_content_subtype() != "html" or part.get_filename()]
     texts = [part for part in plain if part.get_content_maintype() == "text"]
@@ -66,7 +66,7 @@ def _text_parts(mail: Message) -> list[Message]:
 
 
 def _attached_text(part: Message) -> list[str]:
-    """Return the lines of a file that a mail program did not send as text, such as a log without an ending."""
+    """Return the lines of an attachment that was not sent as text, such as a log without a file extension."""
     data = part.get_payload(decode=True)
     if not isinstance(data, bytes):
         return []
@@ -102,11 +102,11 @@ def _text(data: bytes, charset: str) -> str:
 
 def _lines_of(pieces: Iterable[tuple[int, bytes]], charset: str) -> Iterator[NumberedLine]:
     """Yield the lines in decoded pieces, each with the encoded line on which it begins."""
-    return ((place, _text(line.rstrip(b"\r"), charset)) for place, line in lines_in(pieces, b"\n"))
+    return ((line_number, _text(line.rstrip(b"\r"), charset)) for line_number, line in lines_in(pieces, b"\n"))
 
 
 def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
-    """Yield the decoded lines, and then other text that stands among the encoded ones."""
+    """Yield the decoded lines, and then other text that appears among the encoded ones."""
     pieces, others, characters = [], [], ""
     for number, text in lines:
         characters += text.strip()
@@ -121,13 +121,13 @@ def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
 
 
 def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[NumberedLine]:
-    """Yield the decoded lines; a line that ends in "=" goes on."""
+    """Yield the decoded lines; a line that ends in "=" continues."""
     encoded = ((number, text.rstrip("\r\n ").encode("utf-8", "surrogateescape")) for number, text in lines)
     return _lines_of(((number, quopri.decodestring(line + b"\n")) for number, line in encoded), charset)
 
 
 def _from_flowed(lines: Lines, *, deletes_space: bool) -> Iterator[NumberedLine]:
-    """Yield the lines as they were typed: one that ends in a space goes on."""
+    """Yield the lines as they were typed: one that ends in a space continues."""
 
     def piece(text: str) -> str:
         if text.endswith(" ") and text != "-- ":
@@ -160,7 +160,7 @@ def _uudecoded(lines: Lines) -> Iterator[tuple[int, bytes]]:
 
 def _is_quoted_printable(head: str) -> bool:
     """Return whether a text is the source of a mail without its header: each "=" stands for a character, or ends a line."""
-    may_be = "=\n" in head or "=\r\n" in head or "=3D" in head  # that is found out faster
+    may_be = "=\n" in head or "=\r\n" in head or "=3D" in head  # a quick test first
     return may_be and _QUOTED.search(head) is not None and _NOT_QUOTED.search(head) is None
 
 

@@ -1,4 +1,4 @@
-"""The shape that all forms have."""
+"""The Form type, which describes how to detect and undo a change to a text, and functions for numbered lines."""
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import AnyStr, NamedTuple
@@ -27,22 +27,22 @@ def joined(lines: Lines) -> str:
 
 
 def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[tuple[int, AnyStr]]:
-    """Yield the lines in the pieces of a text, each with the number of the piece in which it begins."""
-    begun: list[AnyStr] = []
-    place, empty = 0, newline[:0]
+    """Reassemble chunks of text into lines, each with the number of the chunk in which it begins."""
+    pending: list[AnyStr] = []
+    first_number, empty = 0, newline[:0]
     for number, piece in pieces:
-        place = place if begun else number
+        first_number = first_number if pending else number
         parts = piece.split(newline)
         for end in parts[:-1]:
-            yield place, empty.join(begun) + end
-            begun, place = [], number
-        begun += filter(None, parts[-1:])
-    if begun:
-        yield place, empty.join(begun)
+            yield first_number, empty.join(pending) + end
+            pending, first_number = [], number
+        pending += filter(None, parts[-1:])
+    if pending:
+        yield first_number, empty.join(pending)
 
 
 def changing(change: Callable[[str], str]) -> Callable[[Lines], Iterator[NumberedLine]]:
-    """Return the `undo` of a form that changes each line by itself."""
+    """Return an `undo` function that applies `change` to each line."""
 
     def undo(lines: Lines) -> Iterator[NumberedLine]:
         return ((number, change(text)) for number, text in lines)

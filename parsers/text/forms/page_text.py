@@ -11,7 +11,7 @@ _BLOCKS = {
 }  # fmt: skip
 _HIDDEN = {"head", "script", "style", "template", "title"}
 _KEEPS_SPACE = {"pre", "textarea"}
-_FLOWING = {"p", "li", "td", "th"}  # in these, programs break lines where they like
+_FLOWING = {"p", "li", "td", "th"}  # line breaks inside these elements are just white space
 
 
 class _TextCollector(HTMLParser):
@@ -22,7 +22,7 @@ class _TextCollector(HTMLParser):
         self.lines: list[NumberedLine] = []
         self._open: list[str] = []  # of the elements that matter here
         self._text = ""
-        self._place = 1
+        self._line_number = 1
 
     def handle_starttag(self, name: str, attrs: list[tuple[str, str | None]]) -> None:  # noqa: ARG002 - as HTMLParser calls it
         tag = name.rpartition(":")[2]  # office programs have their own: <w:p>, <text:p>
@@ -52,15 +52,15 @@ class _TextCollector(HTMLParser):
                 self.end_line(only_text=inner not in _KEEPS_SPACE)
             self._add(part, self.getpos()[0] + index)
 
-    def _add(self, text: str, place: int) -> None:
+    def _add(self, text: str, line_number: int) -> None:
         if not self._text:
-            self._place = place
+            self._line_number = line_number
         self._text += text
 
     def end_line(self, *, only_text: bool) -> None:
-        """End the present line; an empty one is kept unless `only_text`."""
+        """End the current line; an empty one is kept unless `only_text`."""
         if self._text.strip() or not only_text:
-            self.lines.append((self._place, self._text.rstrip("\r")))
+            self.lines.append((self._line_number, self._text.rstrip("\r")))
         self._text = ""
 
 

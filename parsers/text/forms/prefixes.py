@@ -1,4 +1,4 @@
-"""Removes what stands before each line: grep's file names, a terminal's time stamps, the ">" of a mail, an indentation."""
+"""Removes line prefixes: grep's file names, a terminal's timestamps, the ">" of a mail, or indentation."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -10,9 +10,9 @@ from ha_report.files.safe_regex import when_used
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
-_LINES = 200  # that show whether a text has a prefix
-_MOST = 0.9  # of them have it; a heading may stand above
-_HEADINGS = 4  # lines that may stand above a text whose prefix is not known
+_LINES = 200  # examined to detect a prefix
+_MOST = 0.9  # of them must have it, which allows for a heading
+_HEADINGS = 4  # lines that may appear above a text whose prefix is not known
 _CLOCK = r"\d{1,2}:\d\d:\d\d(?:[.,:]\d{1,9})?"
 _PREFIXES = tuple(
     when_used(prefix)
@@ -29,7 +29,7 @@ _PREFIXES = tuple(
         r" *\d{1,9}(?:[:.)|\t]|  ?| ?\| ?)",  # grep -n, cat -n, nl, editors
     )
 )
-# Where the header of a log may begin: at a month or a year, with a time behind it.
+# Where the header of a log may begin: at a month or a year, with a time after it.
 _TIME = when_used(r"(?<![^\W_])(?:[^\W\d_]{3,6}\.? {1,2}\d{1,2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])\d\d:\d\d:\d\d")
 _TOKEN = when_used(r"[ \t]*\d+|\D", re.DOTALL)
 _LONGEST = 200  # characters of a prefix
@@ -40,11 +40,13 @@ _INDENTS = ("    ", "\t")  # of a code block in Markdown
 
 @lru_cache(maxsize=16)
 def _cut_of(head: str) -> _Cut | None:
-    """Return what takes the prefix away without which a text can be read; None for any other text."""
+    """Return a function that strips the prefix that makes a text unrecognisable; None if there is no such prefix."""
     if is_known(head):
         return None
     lines = [line for line in head.split("\n")[:_LINES] if line.strip()]
-    return next((cut for cut in _possible_cuts(lines) if is_known("\n".join(map(cut, lines)))), None)
+    return next(
+        (strip_prefix for strip_prefix in _possible_cuts(lines) if is_known("\n".join(map(strip_prefix, lines)))), None
+    )
 
 
 def _possible_cuts(lines: Sequence[str]) -> Iterator[_Cut]:
@@ -63,17 +65,17 @@ def _without(prefix: re.Pattern[str]) -> _Cut:
 
 
 def _from_time(number: int) -> _Cut:
-    """Return what takes away all that stands before a line's first time, or before a later one."""
+    """Return a function that strips everything before a line's timestamp with index `number`."""
 
-    def cut(line: str) -> str:
+    def strip_prefix(line: str) -> str:
         found = next(islice(_TIME.finditer(line, 0, _LONGEST), number, None), None)
         return line[found.start() :] if found else line
 
-    return cut
+    return strip_prefix
 
 
 def _common_prefix(lines: Sequence[str]) -> re.Pattern[str] | None:
-    """Return what all lines begin with, but for numbers; None if that is nothing, or only spaces."""
+    """Return a regex for the lines' common prefix, in which numbers may vary; None if it is blank."""
     common = _TOKEN.findall(lines[0][:_LONGEST])
     for line in lines[1:]:
         pairs = zip(common, (token[0] for token in _TOKEN.finditer(line, 0, _LONGEST)), strict=False)
@@ -90,9 +92,9 @@ def _are_alike(first: str, second: str) -> bool:
 def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
     rest = iter(lines)
     first = list(islice(rest, _LINES))
-    cut = _cut_of("\n".join(text for _, text in first))
+    strip_prefix = _cut_of("\n".join(text for _, text in first))
     whole = chain(first, rest)
-    return ((number, cut(text)) for number, text in whole) if cut else whole
+    return ((number, strip_prefix(text)) for number, text in whole) if strip_prefix else whole
 
 
 PREFIXED = Form("lines with a prefix", lambda head: _cut_of(head) is not None, _without_prefix, of_any_size=True)

@@ -1,4 +1,4 @@
-"""Takes the text out of Rich Text Format, as WordPad, Outlook and TextEdit save it.
+"""Extracts the text from Rich Text Format, as WordPad, Outlook and TextEdit save it.
 
 Source: Microsoft, "Rich Text Format (RTF) Specification", version 1.9.1.
 """
@@ -38,7 +38,7 @@ _MAC_PAGE = "10000"
 
 
 class _Reader:
-    """Reads the tokens of a document in their order."""
+    """Reads the tokens of a document in order."""
 
     def __init__(self, codec: str) -> None:
         self._codec = codec
@@ -58,7 +58,7 @@ class _Reader:
         elif token["brace"] and self._groups:
             self._hidden, self._after_unicode = self._groups.pop()
         elif token["word"]:
-            return self._take_word(token["word"].lower(), int(token["number"] or 0))
+            return self._read_word(token["word"].lower(), int(token["number"] or 0))
         elif token["symbol"]:
             self._hidden = self._hidden or token["symbol"] == "*"
             self._add({"~": " ", "_": "-", "*": "", "-": ""}.get(token["symbol"], token["symbol"].strip("\r\n")))
@@ -67,7 +67,7 @@ class _Reader:
             self._add(token["text"])
         return False
 
-    def _take_word(self, word: str, number: int) -> bool:
+    def _read_word(self, word: str, number: int) -> bool:
         if word == "uc":
             self._after_unicode = number
         elif word == "u":
@@ -96,7 +96,7 @@ class _Reader:
             self._codes = b""
 
     def end_line(self) -> str:
-        """Return the present line, and begin the next one."""
+        """Return the current line, and begin the next one."""
         self._flush()
         line, self.text = self.text, ""
         return line
@@ -115,15 +115,15 @@ def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     whole = "\n".join(text for _, text in raw)
     reader = _Reader(_codec_of(whole))
-    row, place = 0, raw[0][0] if raw else 1
+    row, line_number = 0, raw[0][0] if raw else 1
     for token in _TOKEN.finditer(whole):
         if reader.take(token):
-            yield place, reader.end_line()
-            place = 0
+            yield line_number, reader.end_line()
+            line_number = 0
         row += token[0].count("\n")
-        place = place if place and reader.text else raw[min(row, len(raw) - 1)][0]
+        line_number = line_number if line_number and reader.text else raw[min(row, len(raw) - 1)][0]
     if last := reader.end_line().strip("\0"):
-        yield place, last
+        yield line_number, last
 
 
 RTF = Form("a rich text document (RTF)", lambda head: head.lstrip().startswith("{\\rtf"), _texts_of)

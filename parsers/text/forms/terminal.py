@@ -15,7 +15,7 @@ _SEQUENCE = when_used(
     r"|\x1b[\]P_^][^\x07\x1b]*(?:\x07|\x1b\\)?"  # titles of windows
     r"|\x1b[()*+][A-Za-z0-9]|\x1b[=>78DENZ]|[\x07\x0e\x0f]"
 )
-# The escape character as pagers, syslog, programs and fonts spell it, and as one character of eight bits with the bracket.
+# How pagers, syslog and programs render ESC [, and the equivalent 8-bit CSI character.
 _SPELLINGS = ("^[[", "\\033[", "\\x1b[", "\\x1B[", "\\u001b[", "\\u001B[", "\\e[", "␛[", "#033[", "\x9b")
 _COLOUR, _END_OF_COLOUR = when_used(r"\[\d{1,3}(?:;\d{1,3}){0,4}m(?:\[K)?"), when_used(r"\[0?m(?:\[K)?")
 _RETURN_INSIDE = when_used(r"\r(?!\r*(?:\n|\Z))")
@@ -35,7 +35,7 @@ def _without_sequences(lines: Lines) -> Iterator[tuple[int, str]]:
 
 
 def _has_bare_colours(head: str) -> bool:
-    """Return whether colours were copied without the escape character: a colour, and behind it its end."""
+    """Return whether a text has colour codes that lost their escape character."""
     return "m[K" in head or (
         ("[0m" in head or "[m" in head) and _COLOUR.search(_END_OF_COLOUR.sub("", head)) is not None
     )
@@ -46,7 +46,7 @@ def _without_bare_colours(text: str) -> str:
 
 
 def _redrawn(text: str) -> str:
-    """Return what a line shows at last: characters after a return or a backspace replace earlier ones."""
+    """Return what a line finally shows: text after a carriage return or backspace overwrites earlier text."""
     shown: list[str] = []
     column = 0
     for part in re.split(r"([\r\b])", text.rstrip("\r")):

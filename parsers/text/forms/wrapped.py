@@ -9,14 +9,14 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
-_LINES = 400  # that show whether a text is wrapped
+_LINES = 400  # examined to detect wrapping
 _NARROWEST, _WIDEST = 60, 320
 _USUAL = (*range(66, 81), 100, 120, 132)  # of mails and terminals
 _BROKEN_WORD = when_used(r"\w- ?$")  # programs break after a hyphen, too
-_QUOTE = when_used(r"^(?:> ?)+")  # before each line of an answered mail
-_MOST = 0.8  # of the broken lines fit a width
-_RAGGED, _FEWEST = 25, 4  # characters by which broken lines differ in length, and how many of them are no chance
-_EQUAL = 4  # broken lines of one length are no chance
+_QUOTE = when_used(r"^(?:> ?)+")  # the quote marks of a mail reply
+_MOST = 0.8  # of the broken lines must fit a width
+_RAGGED, _FEWEST = 25, 4  # allowed spread in line length; broken lines needed as evidence
+_EQUAL = 4  # this many broken lines of equal length suggest that width
 _MOST_PARTS = 40  # of one line
 _BEGINNING = when_used(
     r"(?:[>\s]*)(?:<\d{1,3}>1? ?)?(?:\[?\d{1,2}:\d\d:\d\d|[^\W\d_]{3,6}\.? {1,2}\d{1,2} \d\d:\d\d:\d\d|\d{4}[-/]\d\d[-/]\d\d[T_ ]\d\d:\d\d"
@@ -26,10 +26,10 @@ _BEGINNING = when_used(
 
 
 class _Break(NamedTuple):
-    """A line that goes on in the next one, as far as that shows."""
+    """A line that seems to continue on the next one."""
 
     length: int
-    next_word: int  # characters of the word with which it goes on
+    next_word: int  # length of the next line's first word
     is_soft: bool  # it ends with a blank, which marks a break in a mail (RFC 3676, format=flowed)
 
 
@@ -48,7 +48,7 @@ def _breaks(head: str) -> tuple[list[str], list[_Break]]:
 
 
 def looks_wrapped(head: str) -> bool:
-    """Return whether the lines of a log seem to be broken, though at no width at which they could be joined."""
+    """Return whether a log looks wrapped, but has no consistent width at which to rejoin its lines."""
     lines, broken = _breaks(head)
     widest = max(map(len, lines))
     near = sum(widest - _RAGGED <= line.length for line in broken)
@@ -65,7 +65,7 @@ def _width(head: str) -> int | None:
     lines, broken = _breaks(head)
     if not broken:
         return None
-    # A mail program does not break a long path: such lines are longer than the width, and one may stand behind a word.
+    # Mail programs do not break long paths, so a few lines may exceed the width.
     lengths = sorted((len(line) for line in lines if " " in line.strip()), reverse=True) or [0]
     widest = lengths[0]
     usual = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL]
@@ -86,7 +86,7 @@ def _whole_lines(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines as they were before they were broken."""
     kept = list(lines)
     width = _width("\n".join(text for _, text in kept[:_LINES]))
-    place, whole, last, parts = 0, "", "", 0
+    line_number, whole, last, parts = 0, "", "", 0
     for number, text in kept:
         if parts and width and parts < _MOST_PARTS and _continues(last, text, width):
             whole = whole.rstrip() if _BROKEN_WORD.search(whole) else whole + _joint(last, text, width)
@@ -94,11 +94,11 @@ def _whole_lines(lines: Lines) -> Iterator[NumberedLine]:
             parts += 1
         else:
             if parts:
-                yield place, whole
-            place, whole, parts = number, text, 1
+                yield line_number, whole
+            line_number, whole, parts = number, text, 1
         last = text
     if parts:
-        yield place, whole
+        yield line_number, whole
 
 
 def _continues(before: str, text: str, width: int) -> bool:
@@ -108,7 +108,7 @@ def _continues(before: str, text: str, width: int) -> bool:
 
 
 def _joint(before: str, text: str, width: int) -> str:
-    """Return what stood between two parts: a terminal breaks inside words, a mail program between them."""
+    """Return the separator lost at a break: a terminal breaks inside words, a mail program between them."""
     if before.endswith(" ") or text.startswith(" "):
         return " " if text.startswith(" ") and not before.endswith(" ") else ""
     return "" if len(before) == width and width >= 80 else " "  # noqa: PLR2004 - a terminal's narrowest
@@ -121,15 +121,15 @@ def _is_flowed(head: str) -> bool:
 
 
 def _unflowed(lines: Lines) -> Iterator[NumberedLine]:
-    """Yield the lines of a log, each joined with those that follow its blank at the end."""
-    place, parts = 0, list[str]()
+    """Yield the lines of a log, joining each line that ends with a blank to the next."""
+    line_number, parts = 0, list[str]()
     for number, text in lines:
         is_open = 0 < len(parts) < _MOST_PARTS and parts[-1].endswith(" ") and _BEGINNING.match(parts[0])
         if not (is_open and text.strip() and not _BEGINNING.match(text)):
-            yield from [(place, "".join(parts))] if parts else ()
-            place, parts = number, []
+            yield from [(line_number, "".join(parts))] if parts else ()
+            line_number, parts = number, []
         parts.append(_QUOTE.sub("", text) if parts and parts[0].startswith(">") else text)
-    yield from [(place, "".join(parts))] if parts else ()
+    yield from [(line_number, "".join(parts))] if parts else ()
 
 
 FLOWED = Form("lines wrapped by a mail client", _is_flowed, _unflowed)

@@ -20,7 +20,7 @@ def _is_in_long_lines(head: str) -> bool:
 
 
 def _with_line_breaks(lines: Lines) -> Iterator[NumberedLine]:
-    """Yield each element on its own line: "><" stands only between tags, as values contain &lt; instead."""
+    """Yield each element on its own line: "><" appears only between tags, as values contain &lt; instead."""
     return ((number, part) for number, text in lines for part in text.replace("><", ">\n<").split("\n"))
 
 
@@ -36,7 +36,7 @@ def _width(head: str) -> int | None:
 
 
 def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
-    """Yield the lines behind which a tag goes on; other text may begin with "<", too, as in "<snip>"."""
+    """Yield the lines that end inside a tag."""
     in_tag = False
     for line in lines:
         begin, end = line.rfind("<"), line.rfind(">")
@@ -53,13 +53,13 @@ def _with_whole_tags(lines: Lines) -> Iterator[NumberedLine]:
 
 
 def _is_between_text(head: str) -> bool:
-    """Return whether a document stands below other text, such as the command that printed it, or above it."""
+    """Return whether an XML document is surrounded by other text, such as the command that printed it."""
     begin = xml_begin(head)
     if begin is None or is_known_but_for_xml(head[: begin.start()]):
         return False
-    document, end, behind = head[begin.start() :].partition(_end_of(begin[1], head))
-    is_most = len(document) * 2 > len(head)  # a script may contain one, too
-    return is_most and bool(head[: begin.start()].strip() or (end and not _FRAME.issuperset(behind.strip())))
+    document, end, after = head[begin.start() :].partition(_end_of(begin[1], head))
+    is_main_content = len(document) * 2 > len(head)  # a script may contain one, too
+    return is_main_content and bool(head[: begin.start()].strip() or (end and not _FRAME.issuperset(after.strip())))
 
 
 def _end_of(root: str, text: str) -> str:

@@ -1,4 +1,4 @@
-"""Takes logs out of YAML, which `gcloud logging read` prints by default, and the clients of AWS and Azure on request."""
+"""Extracts logs from YAML, which `gcloud logging read` prints by default, and the clients of AWS and Azure on request."""
 
 import json
 import re
@@ -25,29 +25,29 @@ def _as_json(lines: Lines) -> Iterator[NumberedLine]:
 
     raw = list(lines)
     counts: list[list[int]] = []  # of each open collection: whether it is a mapping, and its items so far
-    place = raw[0][0] if raw else 0
+    line_number = raw[0][0] if raw else 0
     try:
         for event in yaml.parse(_UNPRINTABLE.sub(" ", joined(raw)), getattr(yaml, "CBaseLoader", yaml.BaseLoader)):
-            place = raw[min(event.start_mark.line, len(raw) - 1)][0]
+            line_number = raw[min(event.start_mark.line, len(raw) - 1)][0]
             if isinstance(event, yaml.CollectionEndEvent):
-                yield place, "}" if counts.pop()[0] else "]"
+                yield line_number, "}" if counts.pop()[0] else "]"
             elif isinstance(event, yaml.CollectionStartEvent):
                 is_mapping = isinstance(event, yaml.MappingStartEvent)
-                yield place, _separator(counts) + ("{" if is_mapping else "[")
+                yield line_number, _separator(counts) + ("{" if is_mapping else "[")
                 counts.append([is_mapping, 0])
             elif isinstance(event, yaml.NodeEvent):
-                yield place, _separator(counts) + json.dumps(getattr(event, "value", ""))
+                yield line_number, _separator(counts) + json.dumps(getattr(event, "value", ""))
             if len(counts) > _DEEPEST:
                 break
         else:
             return
     except yaml.YAMLError:
         pass
-    raise DamagedExportError(f"the YAML is damaged after line {place}")
+    raise DamagedExportError(f"the YAML is damaged after line {line_number}")
 
 
 def _separator(counts: list[list[int]]) -> str:
-    """Return what stands before the next item of the innermost collection, and count it."""
+    """Return the JSON separator for the next item of the innermost collection, and count the item."""
     if not counts:
         return ""
     is_mapping, items = counts[-1]
@@ -69,7 +69,7 @@ def _entries(lines: Lines) -> Iterator[Entry]:
 def _is_export(head: str) -> bool:
     if not (_BEGIN.match(head) and _MESSAGE.search(head)) or is_known(head):
         return False
-    with suppress(DamagedExportError):  # the head ends anywhere
+    with suppress(DamagedExportError):  # the head may end in mid-document
         return any(entry.time for entry in _entries(numbered(head)))
     return False
 
