@@ -18,15 +18,15 @@ from typing import NamedTuple, TypeVar
 
 from collectors.node import collected_items, need_questions, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
-from collectors.node.program import CollectionScope, for_paths, program
-from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver
+from collectors.node.program import CollectionScope, follow_up_program, program
+from collectors.node.receive import LOST, SECRETS_SOURCE, NodeReceiver
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import NodeRecord
 
-AT_ONCE = 64  # no Pacemaker cluster is larger
-_Asked = TypeVar("_Asked")
+MAX_PARALLEL_NODES = 64  # no Pacemaker cluster is larger
+_Request = TypeVar("_Request")
 
 
 class NodeProgress(NamedTuple):
@@ -58,7 +58,7 @@ class Gathering:
     here: str | None = None  # the node that is this machine, which needs no ssh
     limits: stream.StreamLimits = stream.LIMITS
     stopped: bool = False
-    status_came: datetime | None = None  # when the last status arrived; an open window ends then
+    status_received_at: datetime | None = None  # when the last status arrived; an open window ends then
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
     lock: threading.RLock = field(default_factory=threading.RLock)  # a signal may call `stop` inside `stop`
     # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
@@ -83,12 +83,12 @@ class Gathering:
 
     def on_all(
         self,
-        work: Callable[[NodeReceiver, _Asked], None],
-        nodes: Iterable[tuple[NodeReceiver, _Asked]],
+        work: Callable[[NodeReceiver, _Request], None],
+        nodes: Iterable[tuple[NodeReceiver, _Request]],
         meanwhile: Callable[[], object] = lambda: None,
     ) -> None:
         """Work on all nodes at the same time, and wait for them."""
-        with ThreadPoolExecutor(AT_ONCE) as pool:
+        with ThreadPoolExecutor(MAX_PARALLEL_NODES) as pool:
             futures = [pool.submit(work, receiver, asked) for receiver, asked in nodes]
             try:
                 meanwhile()
@@ -116,7 +116,7 @@ class Gathering:
         begin = time.monotonic()
         self.report_progress(NodeProgress(record.name, "", 0, 0.0))
         if not self.stopped:
-            items = only if only is None or not self.redactor else {*only, TELLS_SECRETS}
+            items = only if only is None or not self.redactor else {*only, SECRETS_SOURCE}
             self.ask(receiver, program(self.window, items, self.key), begin)
         else:
             record.problem = "stopped by Ctrl-C"
@@ -135,10 +135,10 @@ class Gathering:
                 )
             )
 
-        def receive(arrival: stream.Arrival) -> None:
+        def receive(arrival: stream.StreamMember) -> None:
             receiver.receive(arrival)
             if (arrival.kind, arrival.name) == ("status", "status"):
-                self.status_came = datetime.now(timezone.utc)
+                self.status_received_at = datetime.now(timezone.utc)
             if reports_items and arrival.kind not in ("err", "status"):
                 report_progress(arrival.name)
 
@@ -168,7 +168,7 @@ class Gathering:
         record = receiver.record
         again = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
-            text = for_paths(self.window, asked.paths, self.key, asked.need_tests)
+            text = follow_up_program(self.window, asked.paths, self.key, asked.need_tests)
             self.ask(again, text, time.monotonic() - record.seconds, reports_items=False)
         for name, questions, failure in (
             (collected_items.PATHS, asked.paths, b"# the paths that other nodes name could not be looked at\n"),
@@ -197,11 +197,11 @@ def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeRec
     """Yield the nodes that need a second login, with their questions."""
     known, needs = {}, {}
     for node, receiver in receivers.items():
-        if paths := shared_paths.paths_in(_sound_file(receiver, collected_items.PATHS)):
+        if paths := shared_paths.paths_in(_complete_file(receiver, collected_items.PATHS)):
             known[node] = paths
-        if recorded := need_questions.recorded_needs(_sound_file(receiver, collected_items.SERVICE_NEEDS)):
+        if recorded := need_questions.recorded_needs(_complete_file(receiver, collected_items.SERVICE_NEEDS)):
             needs[node] = recorded
-    lacking = shared_paths.lacking(known)
+    lacking = shared_paths.unexamined_paths(known)
     for node, receiver in receivers.items():
         can_test = node in needs and receiver.record.user_id == 0
         asked = _FollowUp(lacking.get(node, []), need_questions.calls_for(node, needs) if can_test else [])
@@ -209,7 +209,7 @@ def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeRec
             yield receiver, asked
 
 
-def _sound_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
+def _complete_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
     """Return the blocks of a node's file; none if the node or the item failed, so that it is not asked again."""
     file, status = receiver.files.get(name), receiver.status.get(name, ("",))[0]
     is_complete = receiver.record.state == bundle_format.COMPLETE and status == "0"

@@ -12,13 +12,13 @@ from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
-from collectors.node.program import CollectionScope, assembled
+from collectors.node.program import CollectionScope, assemble_program
 from ha_report.translation import Phrase
 
 ON, OFF = 0, 2  # exit statuses of the action
 _LONGEST_WAIT_S = 180
 _DEFAULT_TIMEOUT_S = 60  # Pacemaker's for all actions of a device
-_MOST_BYTES = 1 << 16
+_MAX_BYTES = 1 << 16
 _HOST_ARGUMENTS = ("port", "plug", "nodename", "ip", "ipaddr", "uuid")  # the names under which a plug may be passed
 _NOISE = re.compile(r"^\s*$|Please use '-h'|Ignoring unknown option|^Traceback|^\s|Warning")
 _TIME_AND_LEVEL = re.compile(r"^[\d :,-]{19,24}[A-Z]+: ")
@@ -75,14 +75,14 @@ def _shapes(agent: str, names: Iterable[str]) -> str:
 def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) -> tuple[int | None, str]:
     texts, statuses = [""], [""]
 
-    def receive(arrival: stream.Arrival) -> None:
+    def receive(arrival: stream.StreamMember) -> None:
         if arrival.kind == "out":
-            texts.append(arrival.read(_MOST_BYTES).decode("utf-8", "replace"))
+            texts.append(arrival.read(_MAX_BYTES).decode("utf-8", "replace"))
         elif arrival.kind == "status":
             statuses.append(arrival.text())
 
     item = Item("answer.txt", command, limit_s=min(timeout_s, _LONGEST_WAIT_S))
-    program = assembled(CollectionScope(0, 0, 0), {"trial": (item,)}, ["phase trial"])
+    program = assemble_program(CollectionScope(0, 0, 0), {"trial": (item,)}, ["phase trial"])
     if problem := Conversation(access, node, receive, lambda _: None).run(program):
         return None, problem
     if "timed-out" not in "".join(statuses):

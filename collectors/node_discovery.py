@@ -12,10 +12,10 @@ from typing import NamedTuple
 from collectors import other_machines
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
-from collectors.node.program import discovery
+from collectors.node.program import discovery_program
 from ha_report.errors import UserError
 
-LONGEST_BYTES = 64 << 20  # of a file that lists the nodes
+MAX_FILE_BYTES = 64 << 20  # of a file that lists the nodes
 
 
 class ClusterNodes(NamedTuple):
@@ -45,16 +45,16 @@ class ClusterNodes(NamedTuple):
         return any(node.partition(".")[0] == host or _is_address(node) for node in self.nodes)
 
 
-def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], None] = lambda _: None) -> ClusterNodes:
+def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None] = lambda _: None) -> ClusterNodes:
     """Return the cluster of `node`, None for that of this machine; raises UserError if it cannot be asked."""
     texts = dict.fromkeys([*READERS, "booth.conf"], "")
 
-    def receive(arrival: stream.Arrival) -> None:
+    def receive(arrival: stream.StreamMember) -> None:
         if arrival.kind == "out" and arrival.name in texts:
-            texts[arrival.name] = arrival.read(LONGEST_BYTES).decode("utf-8", "replace")
+            texts[arrival.name] = arrival.read(MAX_FILE_BYTES).decode("utf-8", "replace")
 
-    conversation = Conversation(access, node, receive, tell_wait)
-    problem = conversation.run(discovery())
+    conversation = Conversation(access, node, receive, on_wait)
+    problem = conversation.run(discovery_program())
     if problem or not conversation.greeting:
         raise UserError(
             f"{node or 'This machine'} could not list the cluster's nodes: {problem}.\nOr name them with -n."
@@ -84,7 +84,7 @@ def unique(names: Iterable[str]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(names))
 
 
-def of_crm_node(text: str) -> list[str]:
+def nodes_in_crm_node(text: str) -> list[str]:
     """Return the nodes in the output of crm_node -l: "ID NAME STATE", in Pacemaker 1.0 "ID NAME".
 
     The state is blank if it is unknown.
@@ -92,7 +92,7 @@ def of_crm_node(text: str) -> list[str]:
     return re.findall(r"^\d+ (\S+)(?: \S*)?$", text, re.MULTILINE)
 
 
-def of_cib(text: str) -> list[str]:
+def nodes_in_cib(text: str) -> list[str]:
     """Return the cluster nodes of a CIB, without remote nodes."""
     return _values(text, "node", "uname", r'(?!.*type="remote")')
 
@@ -103,7 +103,7 @@ def _values(text: str, element: str, attribute: str, condition: str) -> list[str
     return [found[1] for tag in tags if (found := re.search(rf'\b{attribute}="([^"]+)"', tag))]
 
 
-def of_corosync(text: str) -> list[str]:
+def nodes_in_corosync_conf(text: str) -> list[str]:
     """Return the nodes of corosync.conf: by name, or else by the address of their first ring."""
     nodes = re.findall(r"\bnode\s*\{([^}]*)\}", text)
     found = (
@@ -113,17 +113,17 @@ def of_corosync(text: str) -> list[str]:
     return [match[1] for match in found if match]
 
 
-def of_cman(text: str) -> list[str]:
+def nodes_in_cluster_conf(text: str) -> list[str]:
     """Return the nodes of CMAN's cluster.conf."""
     return re.findall(r"""<clusternode\b[^>]*?\bname=["']([^"'>]+)""", text)
 
 
-def of_ha_cf(text: str) -> list[str]:
+def nodes_in_ha_cf(text: str) -> list[str]:
     """Return the nodes of ha.cf: lines such as `node a b`."""
     return [name for line in re.findall(r"^node\s+([^#\n]*)", text, re.MULTILINE) for name in line.split()]
 
 
-def of_hostcache(text: str) -> list[str]:
+def nodes_in_hostcache(text: str) -> list[str]:
     r"""Return the nodes of Heartbeat's hostcache: "NAME\tUUID\tWEIGHT"."""
     return re.findall(r"^(\S+)\s+[0-9a-f]{8}-", text, re.MULTILINE)
 
@@ -137,10 +137,10 @@ def _is_address(node: str) -> bool:
 
 CONFIGURATION = ("corosync.conf", "cluster.conf", "ha.cf")  # written by hand, or by a package
 READERS = {
-    "crm_node.txt": of_crm_node,
-    "cib.xml": of_cib,
-    "corosync.conf": of_corosync,
-    "cluster.conf": of_cman,
-    "ha.cf": of_ha_cf,
-    "hostcache": of_hostcache,
+    "crm_node.txt": nodes_in_crm_node,
+    "cib.xml": nodes_in_cib,
+    "corosync.conf": nodes_in_corosync_conf,
+    "cluster.conf": nodes_in_cluster_conf,
+    "ha.cf": nodes_in_ha_cf,
+    "hostcache": nodes_in_hostcache,
 }

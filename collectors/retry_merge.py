@@ -12,14 +12,14 @@ def merged(before: list[NodeRecord], now: list[NodeRecord], incoming: Path, fold
     """Move the retry's files from `incoming`/NODE to `folder`/NODE; return the merged records of all nodes."""
     records = {record.name: record for record in before}
     for record in now:
-        _drop_lesser(record, incoming / record.name, folder / record.name)
+        _drop_shorter(record, incoming / record.name, folder / record.name)
         _move(incoming / record.name, folder / record.name)
         earlier = records.get(record.name)
-        records[record.name] = _both(earlier, record, folder / record.name) if earlier else record
+        records[record.name] = _merge_node(earlier, record, folder / record.name) if earlier else record
     return list(records.values())
 
 
-def _drop_lesser(record: NodeRecord, incoming: Path, folder: Path) -> None:
+def _drop_shorter(record: NodeRecord, incoming: Path, folder: Path) -> None:
     """Discard partial files of the retry that are shorter than those of the first attempt."""
     for item in record.items:
         earlier = folder / item.name
@@ -28,7 +28,7 @@ def _drop_lesser(record: NodeRecord, incoming: Path, folder: Path) -> None:
             item.sha256 = None
 
 
-def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
+def _merge_node(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
     """Return the record of a node after a second attempt."""
     if now.state == bundle_format.UNREACHABLE:
         return replace(before, problem=now.problem)
@@ -36,7 +36,7 @@ def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
     items = {item.name: item for item in before.items} | again
     if any(item.name not in again for item in before.items if item.name == "logs"):
         del items["logs"]  # a placeholder for the logs, which now have their own records
-    kept = sorted((_kept(item, folder) for item in items.values()), key=lambda item: item.name)
+    kept = sorted((_with_earlier_size(item, folder) for item in items.values()), key=lambda item: item.name)
     state = now.state if now.state == bundle_format.COMPLETE else before.state
     settled = {item.command for item in now.items if item.bytes} | {file["path"] for file in now.left_out}
     left_out = [*(file for file in before.left_out if file["path"] not in settled), *now.left_out]
@@ -44,7 +44,7 @@ def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
     return replace(now, state=state, items=kept, left_out=left_out, received_bytes=received_bytes)
 
 
-def _kept(item: ItemRecord, folder: Path) -> ItemRecord:
+def _with_earlier_size(item: ItemRecord, folder: Path) -> ItemRecord:
     """Return the record of an item; if it was not collected this time, with the size of the earlier file."""
     path = folder / item.name
     return replace(item, bytes=path.stat().st_size) if not item.was_received and path.is_file() else item

@@ -8,7 +8,7 @@ import sys
 
 # With the default threshold of 700, the garbage collector rescans a million rows many times.  A small report never
 # reaches this threshold.
-ROWS_BETWEEN_COLLECTIONS = 300_000
+GC_THRESHOLD = 300_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -17,7 +17,7 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 def main() -> None:
     """Run the command that the user gave, and end the process."""
     statuses: list[int] = []
-    atexit.register(_leave, statuses)  # registered first, so it runs after all other exit handlers
+    atexit.register(_exit_without_cleanup, statuses)  # registered first, so it runs after all other exit handlers
     try:
         _run()
     except KeyboardInterrupt:  # raised outside click, which would print this itself
@@ -28,7 +28,7 @@ def main() -> None:
         raise
 
 
-def _leave(statuses: list[int]) -> None:
+def _exit_without_cleanup(statuses: list[int]) -> None:
     """Exit without the interpreter's cleanup, which takes 3 % of a small report; do nothing if there is no status."""
     for status in statuses:
         for stream in filter(None, (sys.stdout, sys.stderr)):
@@ -37,8 +37,8 @@ def _leave(statuses: list[int]) -> None:
 
 
 def _run() -> None:
-    gc.set_threshold(ROWS_BETWEEN_COLLECTIONS)
-    _end_on_signals_as_on_ctrl_c()
+    gc.set_threshold(GC_THRESHOLD)
+    _treat_signals_as_interrupts()
     _start_unpacking(sys.argv[1:])
     # Imported here, so that Ctrl-C during the imports is handled.
     from ha_report.commands.main import main as commands  # noqa: PLC0415
@@ -75,7 +75,7 @@ def _print_error(sentence: str) -> None:
     print(f"Error: {sentence}", file=sys.stderr)  # noqa: T201
 
 
-def _end_on_signals_as_on_ctrl_c() -> None:
+def _treat_signals_as_interrupts() -> None:
     """Raise KeyboardInterrupt on SIGTERM and SIGHUP, so that unpacked private logs are removed."""
 
     def interrupt(number: int, _frame: object) -> None:

@@ -19,7 +19,7 @@ class NotANode(UserError):
     """The host that was asked for its cluster's nodes is not a cluster node."""
 
 
-class DestinationInTheWay(UserError):
+class DestinationExists(UserError):
     """DEST exists, and ha-report did not write it or may not replace it."""
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from itertools import accumulate
 
 
-def between(
+def interpolate(
     positions: Sequence[float], known: Sequence[float], values: Sequence[float], ends: tuple[float, float] | None = None
 ) -> list[float]:
     """Interpolate linearly at `positions`, given `values` at the `known` positions; both are sorted.
@@ -30,7 +30,7 @@ def between(
     return found + [beyond] * (len(positions) - len(found))
 
 
-def before_each(positions: Sequence[float], known: Iterable[float]) -> list[int]:
+def counts_before(positions: Sequence[float], known: Iterable[float]) -> list[int]:
     """Return, for each of the sorted `positions`, how many values of `known` are smaller."""
     steps = [0] * (len(positions) + 1)
     for value in known:

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.daemon_problems import symptom_of
 from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
 from ha_report.diagnosis.investigation.symptom_hypotheses import found_words
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import built_in_symptoms, site
 from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom
 from ha_report.knowledge.schema import Place, suggestion
@@ -21,14 +21,14 @@ from parsers.logs.line_headers import LineReader
 from parsers.logs.message_matching import anchors_of
 
 # The placeholders that a symptom's texts can use in addition to the groups of its regex.
-OF_AGENTS = frozenset("resource node nodes operation agent agent_type plug sid time_us users".split())
-OF_DAEMONS = frozenset("node writer time disk watchdog".split())
-OF_EVENTS = frozenset("writer node resource operation value reason status".split())
-_NAME = when_used(r"\{(\w+)[|}]")
-_GROUP_NUMBER = when_used(r"_\d+$")
+AGENT_PLACEHOLDERS = frozenset("resource node nodes operation agent agent_type plug sid time_us users".split())
+DAEMON_PLACEHOLDERS = frozenset("node writer time disk watchdog".split())
+EVENT_PLACEHOLDERS = frozenset("writer node resource operation value reason status".split())
+_PLACEHOLDER = lazy_compile(r"\{(\w+)[|}]")
+_GROUP_NUMBER = lazy_compile(r"_\d+$")
 
 
-class Checked(NamedTuple):
+class SymptomFileCheck(NamedTuple):
     """The result of validating a symptom file."""
 
     mistakes: list[Remark]
@@ -36,15 +36,19 @@ class Checked(NamedTuple):
     rows: int = 0
 
 
-def check(file: SymptomFile, *, speed: bool = True) -> Checked:
+def check(file: SymptomFile, *, speed: bool = True) -> SymptomFileCheck:
     """Validate a file together with the symptoms in use; `speed` also times its regexes on long lines."""
     if mistakes := file.mistakes():
-        return Checked(mistakes, [])
-    checked = Checked([], [], len(file.symptoms))
+        return SymptomFileCheck(mistakes, [])
+    checked = SymptomFileCheck([], [], len(file.symptoms))
     with using_files(() if file.is_built_in else (*site().files, (file.name, file.data))):
         for number, row in enumerate(file.symptoms):
-            found = [*_slow(row)] if speed else []
-            found = found or [*_in_id(row, built_in=file.is_built_in), *_in_examples(row), *_in_names(row)]
+            found = [*_slow_regex_errors(row)] if speed else []
+            found = found or [
+                *_id_errors(row, built_in=file.is_built_in),
+                *_example_errors(row),
+                *_placeholder_errors(row),
+            ]
             notes = () if file.is_built_in else _notes(row)
             for remarks, messages in ((checked.mistakes, found), (checked.notes, notes)):
                 remarks.extend(
@@ -53,7 +57,7 @@ def check(file: SymptomFile, *, speed: bool = True) -> Checked:
     return checked
 
 
-def _slow(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _slow_regex_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
     if row.regex and (line := slow_line(row.pattern, row.examples)) is not None:
         yield ("regex",), f"regex takes too long for a long line like {line!r}; avoid repetitions that overlap"
     for number, candidate in enumerate(row.candidates):
@@ -61,25 +65,27 @@ def _slow(row: Symptom) -> Iterator[tuple[Place, str]]:
             yield ("candidates", number, "words"), f"words takes too long for a long line like {line!r}"
 
 
-def _in_id(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
+def _id_errors(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
     if any(rule.id == row.id for rule in rules()):
         yield ("id",), "a rule has this name"
     if row.event and not anchors_of(row.event):
         yield ("event",), f"no message makes an event {row.event}"
-    if built_in and not any(other.id == row.id and _indexed(other) == _indexed(row) for other in built_in_symptoms()):
+    if built_in and not any(
+        other.id == row.id and _indexed_fields(other) == _indexed_fields(row) for other in built_in_symptoms()
+    ):
         yield (), "the index has another version of this row: run make knowledge"
 
 
-def _indexed(row: Symptom) -> list[object]:
+def _indexed_fields(row: Symptom) -> list[object]:
     return [getattr(row, key) for key in sorted(INDEXED - {"file"})]
 
 
-def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _example_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
     for number, line in enumerate(row.examples):
-        if (found := _row_for(row, line)) != row.id:
-            yield ("examples", number), _why_not(row, line, found)
+        if (found := _matching_symptom_id(row, line)) != row.id:
+            yield ("examples", number), _mismatch_reason(row, line, found)
     for number, line in enumerate(row.near_misses):
-        if _row_for(row, line) == row.id:
+        if _matching_symptom_id(row, line) == row.id:
             yield ("near_misses", number), "the row matches this near miss"
     for number, candidate in enumerate(row.candidates):
         first = next(
@@ -91,7 +97,7 @@ def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
             yield ("candidates", number, "example"), f"{why} this example"
 
 
-def _row_for(row: Symptom, line: str) -> str | None:
+def _matching_symptom_id(row: Symptom, line: str) -> str | None:
     """Return the id of the symptom that matches `line`, assuming the agent, operation and exit code of `row`."""
     if row.agents:
         operation, rc = next(iter(row.operations), None), next(iter(row.rcs), None)
@@ -103,7 +109,7 @@ def _row_for(row: Symptom, line: str) -> str | None:
     return match[0].id if match else None
 
 
-def _why_not(row: Symptom, line: str, found: str | None) -> str:
+def _mismatch_reason(row: Symptom, line: str, found: str | None) -> str:
     read = LineReader().read(line)
     if not (row.search(read.message) or (row.agents and row.search(line))):
         return f"regex does not match the message of this example, {read.message!r}"
@@ -112,10 +118,10 @@ def _why_not(row: Symptom, line: str, found: str | None) -> str:
     return f"the row {found} comes first for this example" if found else "the row is not found in this example"
 
 
-def _in_names(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _placeholder_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
     for place, text in _texts(row):
-        known = dict.fromkeys(_known_names(row, place), "x")
-        names = _NAME.findall(text)
+        known = dict.fromkeys(_known_placeholders(row, place), "x")
+        names = _PLACEHOLDER.findall(text)
         if text in row.sentences and "{" in (filled_in(text, dict.fromkeys(names, "x")) or ""):
             yield place, "a { does not begin a name such as {node} or {node|the node}"
         elif not row.agents and filled_in(text, known) is None:  # an agent's row also has the resource's parameters
@@ -128,21 +134,25 @@ def _notes(row: Symptom) -> Iterator[tuple[Place, str]]:
         yield ("id",), "replaces the built-in row with this id"
     noted: set[str] = set()
     for place, text in _texts(row) if row.agents else ():
-        known = _known_names(row, place)
-        for name in (name for name in _NAME.findall(text) if name not in known | noted):
+        known = _known_placeholders(row, place)
+        for name in (name for name in _PLACEHOLDER.findall(text) if name not in known | noted):
             yield place, f"{{{name}}} is taken for a parameter of the resource{suggestion(name, [*known])}"
             noted.add(name)
 
 
-def _known_names(row: Symptom, place: Place) -> set[str]:
+def _known_placeholders(row: Symptom, place: Place) -> set[str]:
     """Return the placeholders available to a text; a candidate's texts can also use the values that confirmed it."""
     groups = {*row.pattern.groupindex, *(["subject"] if row.subject else [])}
     if len(place) > 2 and isinstance(place[1], int) and place[2] in ("title", "cause", "fix"):  # noqa: PLR2004
         candidate = row.candidates[place[1]]
         groups |= {*candidate.pattern.groupindex, *(TESTS[candidate.test].names if candidate.test else ())}
     if row.agents:
-        return {*OF_AGENTS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
-    return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else {*OF_EVENTS, *groups}
+        return {*AGENT_PLACEHOLDERS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
+    return (
+        {*DAEMON_PLACEHOLDERS, *groups, *(["peer"] if "nodeid" in groups else [])}
+        if row.programs
+        else {*EVENT_PLACEHOLDERS, *groups}
+    )
 
 
 def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:

@@ -11,14 +11,14 @@ except ImportError:  # it is in the extra `fast`, as distributions do not packag
 
 Buffer = bytes | bytearray | memoryview
 Match = tuple[int, int, int]  # the literal's index, and the start and end offsets of the match
-MOST_IN_DFA = 640  # literals; the automaton for more would take too much memory
+MAX_IN_DFA = 640  # literals; the automaton for more would take too much memory
 
 
 def literal_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
     """Return a function that finds `literals` in bytes; among overlapping matches the leftmost, longest one wins."""
     if ahocorasick_rs is None:
-        return _finder_by_expression(literals)
-    kind = ahocorasick_rs.Implementation.ContiguousNFA if len(literals) > MOST_IN_DFA else None
+        return _regex_finder(literals)
+    kind = ahocorasick_rs.Implementation.ContiguousNFA if len(literals) > MAX_IN_DFA else None
     automaton = ahocorasick_rs.BytesAhoCorasick(literals, ahocorasick_rs.MatchKind.LeftmostLongest, kind)
     find: Callable[[Buffer], Iterable[Match]] = automaton.find_matches_as_indexes
     return find
@@ -37,15 +37,15 @@ def text_finder(literals: Sequence[str]) -> Callable[[str], Iterable[Match]]:
     return lambda text: automaton.find_matches_as_indexes(text, overlapping=True)
 
 
-def _finder_by_expression(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
+def _regex_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
     if not literals:
         return lambda _block: ()
     numbers = {literal: number for number, literal in reversed([*enumerate(literals)])}
-    expression = re.compile(_expression_of(literals))
+    expression = re.compile(_regex_for(literals))
     return lambda block: ((numbers[found[0]], found.start(), found.end()) for found in expression.finditer(block))
 
 
-def _expression_of(literals: Iterable[bytes]) -> bytes:
+def _regex_for(literals: Iterable[bytes]) -> bytes:
     """Return a regex that matches the longest of `literals`.
 
     Common prefixes are factored out, which is four times as fast as a flat list of alternatives.
@@ -56,19 +56,19 @@ def _expression_of(literals: Iterable[bytes]) -> bytes:
         for byte in literal:
             node = node.setdefault(byte, {})
         node[_END] = {}
-    return _expression_of_tree(tree)
+    return _trie_regex(tree)
 
 
 _END = -1
 
 
-def _expression_of_tree(tree: dict[int, Any]) -> bytes:
+def _trie_regex(tree: dict[int, Any]) -> bytes:
     # A long literal without branches must not recurse for each byte: secrets have hundreds.
     prefix = b""
     while len(tree) == 1 and _END not in tree:
         [(byte, tree)] = tree.items()
         prefix += re.escape(bytes([byte]))
-    branches = [re.escape(bytes([byte])) + _expression_of_tree(rest) for byte, rest in tree.items() if byte != _END]
+    branches = [re.escape(bytes([byte])) + _trie_regex(rest) for byte, rest in tree.items() if byte != _END]
     if not branches:
         return prefix
     return prefix + b"(?:" + b"|".join(branches) + (b")?" if _END in tree else b")")

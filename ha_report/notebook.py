@@ -33,13 +33,13 @@ from ha_report.reading import read_incident
 from ha_report.times import named_zone, utc
 from reports.text.control_characters import one_line
 
-_WHOLE_NUMBERS = ("interval_ms", "call", "rc")
-_OF_CHANGES = "time since node user command kind effect subject name before after resources text sources".split()
-_LIMITS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
-_OF_FACTS = [
+_INTEGER_COLUMNS = ("interval_ms", "call", "rc")
+_CHANGE_COLUMNS = "time since node user command kind effect subject name before after resources text sources".split()
+_TIME_BOUNDS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
+_FACT_COLUMNS = [
     "id",
     "kind",
-    *_LIMITS,
+    *_TIME_BOUNDS,
     *"lasts resource node others sides how detail reason count follows text sources".split(),
 ]
 
@@ -62,19 +62,19 @@ class Loaded:
     @cached_property
     def failed_operations(self) -> pd.DataFrame:
         """One row for each failed execution of an operation; `sources` has the lines that report it."""
-        return _frame(FailedOperation, map(_plain, self.incident.failed_operations))
+        return _frame(FailedOperation, map(_as_dict, self.incident.failed_operations))
 
     @cached_property
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
-        frame: pd.DataFrame = _frame(Finding, map(_plain, self.conclusions)).drop(columns="claim")
+        frame: pd.DataFrame = _frame(Finding, map(_as_dict, self.conclusions)).drop(columns="claim")
         return frame
 
     @cached_property
     def facts(self) -> pd.DataFrame:
         """One row for each fact, in chronological order; an unknown time bound is NaT."""
         rows = [_fact_row(*worded) for worded in self.fact_rows]
-        timed = _timed(pd.DataFrame(rows, columns=_OF_FACTS), *_LIMITS)
+        timed = _with_time_columns(pd.DataFrame(rows, columns=_FACT_COLUMNS), *_TIME_BOUNDS)
         frame: pd.DataFrame = timed.astype({"lasts": bool, "count": int})
         return frame
 
@@ -101,13 +101,13 @@ class Loaded:
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
         rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in placement(self.incident)]
-        return _timed(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
+        return _with_time_columns(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
         rows = [(gap.resource, gap.begin, gap.end) for gap in downtime(self.incident)]
-        frame = _timed(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
+        frame = _with_time_columns(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
         frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
         return frame
 
@@ -115,7 +115,7 @@ class Loaded:
     def changes(self) -> pd.DataFrame:
         """One row for each change, in order of time; `since` is NaT if `time` is exact.  Secrets are masked."""
         rows = [
-            _plain(row)
+            _as_dict(row)
             | {
                 "time": utc(row.time_us),
                 "since": utc(row.since_us),
@@ -124,18 +124,18 @@ class Loaded:
             }
             for row in self.change_rows
         ]
-        return _timed(pd.DataFrame(rows, columns=_OF_CHANGES), "time", "since")
+        return _with_time_columns(pd.DataFrame(rows, columns=_CHANGE_COLUMNS), "time", "since")
 
     @cached_property
     def inputs(self) -> pd.DataFrame:
         """One row for each input file, with its format and result; `undecoded_count` is the number of lines not understood."""
-        frame = _frame(InputFile, map(_plain, self.incident.inputs)).drop(
+        frame = _frame(InputFile, map(_as_dict, self.incident.inputs)).drop(
             columns=["undecoded", "gaps_us", "is_cut_off"]
         )
         frame = frame.rename(columns={"first_time_us": "first_time", "last_time_us": "last_time"})
         for name in ("first_time", "last_time"):
             frame[name] = [utc(getattr(entry, f"{name}_us")) for entry in self.incident.inputs]
-        return _timed(frame, "first_time", "last_time")
+        return _with_time_columns(frame, "first_time", "last_time")
 
     def _repr_html_(self) -> str:
         """Return the HTML summary that Jupyter displays."""
@@ -200,7 +200,7 @@ def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:
     limits = map(utc, (*fact.begin, *(fact.end or (None, None))))
     words = {"kind": fact.kind.value, "detail": fact.detail and str(fact.detail), "text": str(text)}
-    return _plain(fact) | dict(zip(_LIMITS, limits, strict=True)) | words | {"lasts": fact.lasts}
+    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, limits, strict=True)) | words | {"lasts": fact.lasts}
 
 
 def _period_row(period: ResourcePeriod) -> tuple[object, ...]:
@@ -210,25 +210,25 @@ def _period_row(period: ResourcePeriod) -> tuple[object, ...]:
 
 
 def _history_frame(rows: Sequence[tuple[object, ...]], columns: list[str]) -> pd.DataFrame:
-    frame = _timed(pd.DataFrame(list(rows), columns=columns), "from", "to").astype({"exact": bool})
+    frame = _with_time_columns(pd.DataFrame(list(rows), columns=columns), "from", "to").astype({"exact": bool})
     ordered: pd.DataFrame = frame.sort_values("from", kind="stable", ignore_index=True)
     return ordered
 
 
-def _plain(row: Any) -> dict[str, Any]:
+def _as_dict(row: Any) -> dict[str, Any]:
     """Return the fields of a record as a shallow dictionary."""
     return {name: getattr(row, name) for name in type(row).__annotations__}
 
 
 def _frame(row_type: Any, rows: Iterable[dict[str, Any]]) -> pd.DataFrame:
     frame = pd.DataFrame(list(rows), columns=list(row_type.__annotations__))
-    for name in _WHOLE_NUMBERS:
+    for name in _INTEGER_COLUMNS:
         if name in frame.columns:
             frame[name] = frame[name].astype("Int64")
-    return _timed(frame, "time") if "time" in frame.columns else frame
+    return _with_time_columns(frame, "time") if "time" in frame.columns else frame
 
 
-def _timed(frame: pd.DataFrame, *names: str) -> pd.DataFrame:
+def _with_time_columns(frame: pd.DataFrame, *names: str) -> pd.DataFrame:
     for name in names:
         frame[name] = pd.to_datetime(frame[name], utc=True).astype("datetime64[us, UTC]")
     return frame

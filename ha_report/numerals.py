@@ -6,18 +6,18 @@
 import re
 from functools import lru_cache
 
-_MOST_DIGITS = 30  # no program writes more
-_STEPS = re.compile(r"([^0-9]*)([0-9]*)")
+_MAX_DIGITS = 30  # no program writes more
+_TEXT_AND_DIGITS = re.compile(r"([^0-9]*)([0-9]*)")
 
 
-def whole_number(text: str | None, limit: int = _MOST_DIGITS) -> int | None:
+def whole_number(text: str | None, limit: int = _MAX_DIGITS) -> int | None:
     """Return a decimal number without a sign; None for any other text, and for more than `limit` digits."""
     return int(text) if text and len(text) <= limit and text.isascii() and text.isdecimal() else None
 
 
-def natural(name: str) -> tuple[list[tuple[str, int, str]], str]:
+def natural_sort_key(name: str) -> tuple[list[tuple[str, int, str]], str]:
     """Return a sort key that compares digits numerically: node2 comes before node10."""
-    parts = ((word, digits.lstrip("0")) for word, digits in _STEPS.findall(name))
+    parts = ((word, digits.lstrip("0")) for word, digits in _TEXT_AND_DIGITS.findall(name))
     return [(word, len(digits), digits) for word, digits in parts], name
 
 

@@ -36,7 +36,7 @@ def map_in_processes(
     from multiprocessing import active_children, get_context  # noqa: PLC0415
 
     others = active_children()  # a notebook may have some
-    pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_begin_worker)
+    pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_initialise_worker)
     try:
         futures = {number: pool.submit(work, tasks[number]) for number in order}
         for number, task in enumerate(tasks):
@@ -53,15 +53,15 @@ def map_in_processes(
         pool.shutdown(cancel_futures=True)
 
 
-def _begin_worker() -> None:
+def _initialise_worker() -> None:
     """Leave signal handling to the parent process, and exit when the parent does."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.signal(signal.SIGHUP, signal.SIG_DFL)
-    Thread(target=_end_with_first_process, daemon=True).start()
+    Thread(target=_exit_with_parent, daemon=True).start()
 
 
-def _end_with_first_process() -> None:
+def _exit_with_parent() -> None:
     from multiprocessing import parent_process  # noqa: PLC0415
 
     parent = parent_process()

@@ -1,4 +1,4 @@
-"""Reads the sources that a user names into one incident, and says what of them is missing or was not read."""
+"""Reads the user's sources into one incident, and reports missing and unreadable files."""
 
 import os
 from collections.abc import Callable, Iterator, Sequence
@@ -11,17 +11,17 @@ from ha_report.diagnosis.chosen_cluster import select_cluster
 from ha_report.diagnosis.investigation.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
-from ha_report.files.bundle_format import some_of
+from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoScratch, temporary_folder
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model.core import NOT_IN_BUNDLE, InputFile
 from ha_report.incident.requested_window import AskedWindow
 from ha_report.processes import cores
-from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, refusals, shown
+from ha_report.sources import BEYOND_LIMIT, OpenedSource, SourceOpener, needs_scratch, refusals, source_display_name
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
-from parsers.logs.collector_noise import drop_run_of_crm_report
+from parsers.logs.collector_noise import drop_crm_report_events
 from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
@@ -31,16 +31,19 @@ from parsers.recognise import MANIFEST, NOT_READ
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
-_IN_WORDS = {"empty": "the file is empty", "binary": "the file is binary, and not an archive that ha-report can open"}
+_SKIP_MESSAGES = {
+    "empty": "the file is empty",
+    "binary": "the file is binary, and not an archive that ha-report can open",
+}
 _UNKNOWN = "nothing in it that ha-report can read"
-_FOREIGN = "a log without any message of a cluster"
+_NO_CLUSTER_MESSAGES = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
-_DISPENSABLE = ("/dmesg.txt", "/resolv.conf")
+_OPTIONAL_FILES = ("/dmesg.txt", "/resolv.conf")
 _REMOVED = f"{NOT_IN_BUNDLE}; the report can do without it"
-_LEFT_FOR_LATER = (BEYOND_LIMIT, NOT_CONVERTED)  # sound input that needs another step: the result is incomplete
-_MOST_UNOPENED = 100  # files and folders that a note names; supportconfig has some 60
-# The name of a manifest, its content, and the files of its bundle by their paths in that.
-_OfBundle = tuple[str, bundle_format.Manifest, dict[str, InputFile]]
+_NEEDS_MANUAL_STEP = (BEYOND_LIMIT, NOT_CONVERTED)  # valid input that needs a manual step; the result is incomplete
+_MAX_UNOPENED = 100  # files and directories that a note names; supportconfig has some 60
+# A manifest's file name, its content, and the bundle's files by relative path.
+_BundleContents = tuple[str, bundle_format.Manifest, dict[str, InputFile]]
 
 
 @contextmanager
@@ -57,7 +60,7 @@ def read_incident(
     on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
     converts_journals: bool = True,
 ) -> Iterator[tuple[Incident, list[str]]]:
-    """Give the incident that `sources` describe, and a line for each part of them that could not be read.
+    """Yield the incident in `sources`, and a message for each part that could not be read.
 
     Unpacked archives, and what pipes contained, are kept until the context ends, so that lines can be quoted.  A pipe is
     standard input (the source `-`) or a shell's `<(...)`.
@@ -66,51 +69,58 @@ def read_incident(
     called with what is being opened, and `on_read` with how much is read.  Events outside `window` are left out.  Raises
     NothingToRead if no source can be read.
 
-    Of several clusters in the files, the incident is of that with the name or node `cluster`, else of that with most trouble.
+    If the files cover several clusters, `cluster` selects one by its name or a node; the default is the cluster with
+    the most failures.
 
-    With `on_open`, archives are unpacked whole, and it is called with each folder or file and the name that stands before
-    its files.  Without `converts_journals` no other program is run, so binary journals stay unread.
+    If `on_open` is given, archives are unpacked completely, and it is called with the path and name prefix of each
+    source.  If `converts_journals` is false, no external program is run, so binary journals are not read.
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
-        opener = Opener(folder or Path(os.devnull), progress, limits or UnpackLimits(), whole=on_open is not None)
+        opener = SourceOpener(folder or Path(os.devnull), progress, limits or UnpackLimits(), whole=on_open is not None)
         opened = list(opener.sources(sources, problems))
         opened += opener.nested(opened) if folder else ()
-        alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
-        named = [(source.root, _label(source, alone)) for source in opened]
+        is_only_folder = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
+        named = [(source.root, _name_prefix(source, is_only_folder)) for source in opened]
         if on_open:
             on_open(named)
         options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read, converts_journals)
         readings, window = _read_window(named, zone, window, options)
-        drop_run_of_crm_report(readings)
-        _name_archives(opened, alone, readings.inputs)
+        drop_crm_report_events(readings)
+        _annotate_archives(opened, is_only_folder, readings.inputs)
         for source in opened:
-            readings.inputs += _refused(source, alone)
-            readings.notes += _unopened(source)
+            readings.inputs += _refused_members(source, is_only_folder)
+            readings.notes += _unopened_notes(source)
             problems += source.problems
         manifests = list(_manifests(readings))
         problems += _absent_files(manifests, readings)
-        readings.notes += _cut_documents(readings)
+        readings.notes += _truncation_notes(readings)
         problems += _changed_files(manifests, readings)
         _mark_cut_statuses(readings)
-        problems += _unread(readings.inputs, given={source.given for source in opened if not source.inside})
-        silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
-        silent += [f"{name}: {_FOREIGN}" for name in sorted(readings.foreign & {source.given for source in opened})]
-        if any(_was_read(entry) or (entry.skipped or "").startswith(_LEFT_FOR_LATER) for entry in readings.inputs):
+        problems += _unread_messages(readings.inputs, given={source.given for source in opened if not source.inside})
+        unrecognised = [
+            f"{name}: {_UNKNOWN}" for name in _unrecognised_sources(opened, is_only_folder, readings.inputs)
+        ]
+        unrecognised += [
+            f"{name}: {_NO_CLUSTER_MESSAGES}" for name in sorted(readings.foreign & {source.given for source in opened})
+        ]
+        if any(_was_read(entry) or (entry.skipped or "").startswith(_NEEDS_MANUAL_STEP) for entry in readings.inputs):
             readings = select_cluster(readings, window, cluster)
-            yield build([shown(source) for source in sources], readings, window), problems + silent
+            yield build([source_display_name(source) for source in sources], readings, window), problems + unrecognised
             return
-        incident = build([shown(source) for source in sources], readings, window)
+        incident = build([source_display_name(source) for source in sources], readings, window)
         if problems or not has_error(incident):
             refused = (line for source in opened for line in refusals(source.given, source.refused))
-            raise NothingToRead(_nothing(sources, [*dict.fromkeys((*problems, *silent, *refused))]))
+            raise NothingToRead(
+                _nothing_to_read_message(sources, [*dict.fromkeys((*problems, *unrecognised, *refused))])
+            )
         yield incident, problems
 
 
 def _read_window(
     named: Sequence[tuple[Path, str]], zone: tzinfo | None, asked: Window | AskedWindow, options: ReadOptions
 ) -> tuple[Readings, Window]:
-    """Return the content of the files and the window, which depends on their period if a time has no date."""
+    """Read the files and resolve the time window; a time without a date depends on the period that the logs cover."""
     guess = asked if isinstance(asked, Window) else asked.today()
     readings = read(named, zone, local_zone(), options._replace(window=guess))
     if isinstance(asked, Window) or not asked.depends_on_logs:
@@ -127,7 +137,7 @@ def _read_window(
 
 @contextmanager
 def _scratch(sources: Sequence[str]) -> Iterator[Path | None]:
-    """Give a folder for what has to be unpacked; None if no disk can be written to, and plain files are all there is."""
+    """Yield a temporary directory for unpacking; None if none can be created and no source needs one."""
     with ExitStack() as stack:
         folder = None
         try:
@@ -138,35 +148,37 @@ def _scratch(sources: Sequence[str]) -> Iterator[Path | None]:
         yield folder
 
 
-def name_of(source: str) -> str:
-    """Return the last part of a path as it was given, also of a link; for `.` and `..` the name of the folder."""
-    path = Path(shown(source))
+def source_base_name(source: str) -> str:
+    """Return the base name of a source without following links; `.` and `..` are resolved."""
+    path = Path(source_display_name(source))
     return path.name if path.name not in ("", "..") else path.resolve().name
 
 
-def _label(source: Opened, alone: bool) -> str:
-    """Return what stands before the names of a source's files, so that those of several sources differ."""
+def _name_prefix(source: OpenedSource, is_only_folder: bool) -> str:
+    """Return the prefix that distinguishes a source's file names from those of other sources."""
     if source.inside:
-        return source.given if alone else str(Path(name_of(source.inside), source.given))
-    if alone:
+        return source.given if is_only_folder else str(Path(source_base_name(source.inside), source.given))
+    if is_only_folder:
         return ""
-    return source.given if not source.root.is_dir() else name_of(source.given)
+    return source.given if not source.root.is_dir() else source_base_name(source.given)
 
 
-def _refused(source: Opened, alone: bool) -> list[InputFile]:
-    """Return what was left in an archive; of one that lies in another, with its name."""
+def _refused_members(source: OpenedSource, is_only_folder: bool) -> list[InputFile]:
+    """Return the members that were not unpacked; those of a nested archive are prefixed with its name."""
     if source.inside:
         for entry in source.refused:
-            entry.path = f"{_label(source, alone)}/{entry.path}"
+            entry.path = f"{_name_prefix(source, is_only_folder)}/{entry.path}"
     return source.refused
 
 
-def _name_archives(opened: Sequence[Opened], alone: bool, inputs: Sequence[InputFile]) -> None:
-    """Say of each archive in a source where its files are listed, or why they are not; mark the files in which one ends."""
+def _annotate_archives(opened: Sequence[OpenedSource], is_only_folder: bool, inputs: Sequence[InputFile]) -> None:
+    """Record why each nested archive is not read as a file, and mark the files at which an archive is truncated."""
     reasons = {
-        str(Path(_label(source, alone), file)): why for source in opened for file, why in source.archives.items()
+        str(Path(_name_prefix(source, is_only_folder), file)): why
+        for source in opened
+        for file, why in source.archives.items()
     }
-    cut = {str(Path(_label(source, alone), source.cut)) for source in opened if source.cut}
+    cut = {str(Path(_name_prefix(source, is_only_folder), source.cut)) for source in opened if source.cut}
     for entry in inputs:
         entry.is_cut_off |= entry.path in cut
         if entry.path in reasons:
@@ -175,22 +187,22 @@ def _name_archives(opened: Sequence[Opened], alone: bool, inputs: Sequence[Input
             entry.skipped = f"{NESTED_ARCHIVE}: give it by itself"
 
 
-def _unopened(source: Opened) -> Iterator[str]:
-    """Yield a note on the files that the layout of a bundle shows as unrelated, the largest folders first."""
+def _unopened_notes(source: OpenedSource) -> Iterator[str]:
+    """Yield a note on the files that the layout of a bundle shows as unrelated, the largest directories first."""
     counts = sorted(source.unopened.items(), key=lambda row: (-row[1], row[0]))
     if counts:
         yield Phrase.counted(
             "{source}: {count} file is not about the cluster and was not opened: {names}. To have it read, give it by itself.",
             "{source}: {count} files are not about the cluster and were not opened: {names}. To have one read, give it by itself.",
             source.unopened.total(),
-            source=source.given if source.inside else name_of(source.given),
-            names=some_of(
-                [f"{name} ({count:,})" if name.endswith("/") else name for name, count in counts], _MOST_UNOPENED
+            source=source.given if source.inside else source_base_name(source.given),
+            names=first_names(
+                [f"{name} ({count:,})" if name.endswith("/") else name for name, count in counts], _MAX_UNOPENED
             ),
         )
 
 
-def _cut_documents(readings: Readings) -> Iterator[str]:
+def _truncation_notes(readings: Readings) -> Iterator[str]:
     documents = {file.file for file in readings.facts} | {snapshot.file for snapshot in readings.snapshots}
     cut = {snapshot.file for snapshot in readings.snapshots if snapshot.is_cut_off}
     for entry in readings.inputs:
@@ -200,13 +212,13 @@ def _cut_documents(readings: Readings) -> Iterator[str]:
 
 
 def _mark_cut_statuses(readings: Readings) -> None:
-    """Mark the statuses in text files that are cut; XML shows by itself whether it is whole."""
+    """Mark the text statuses in truncated files; the XML parser detects truncation itself."""
     cut = {entry.path for entry in readings.inputs if entry.is_cut_off}
     for snapshot in readings.snapshots:
         snapshot.is_cut_off |= snapshot.file in cut and snapshot.format == "crm_mon-text"
 
 
-def _manifests(readings: Readings) -> Iterator[_OfBundle]:
+def _manifests(readings: Readings) -> Iterator[_BundleContents]:
     for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
         folder = file.removesuffix(bundle_format.MANIFEST)
         present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
@@ -214,11 +226,11 @@ def _manifests(readings: Readings) -> Iterator[_OfBundle]:
             yield file, bundle_format.load(readings.paths[file].parent), present
 
 
-def _absent_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[str]:
-    """Add the files that a manifest lists and its bundle lacks to the inputs, and yield a line for each such bundle."""
+def _absent_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
+    """Add files that a manifest lists but its bundle lacks to the inputs; yield a message for each such bundle."""
     for file, manifest, present in manifests:
-        absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
-        needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
+        absent = manifest.absent(present) if len(present) > 1 else []  # a manifest passed alone lacks nothing
+        needed = dict.fromkeys(name for name in absent if not name.endswith(_OPTIONAL_FILES))
         readings.inputs += [
             InputFile(
                 file.removesuffix(bundle_format.MANIFEST) + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED
@@ -228,35 +240,37 @@ def _absent_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[st
         for name in present.keys() & manifest.cut_files():
             present[name].is_cut_off = True
         if needed:
-            yield f"{file} lists files that are not in the bundle: {some_of([*needed])}"
+            yield f"{file} lists files that are not in the bundle: {first_names([*needed])}"
 
 
-def _changed_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[str]:
-    """Note the files that differ from their manifest; yield a line on the shorter ones, which may lack something."""
+def _changed_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
+    """Note the files that differ from their manifest; yield a message about those that have become shorter."""
     for file, manifest, present in manifests:
         shorter, edited = manifest.changed(readings.paths[file].parent, present)
         for name in shorter:
             present[name].is_cut_off |= present[name].format not in ("cib", "crm_mon-xml")
         if shorter or edited:
-            names = some_of([*shorter, *edited])
+            names = first_names([*shorter, *edited])
             readings.notes.append(
                 Phrase("Files that differ from {file}, and were read as they are: {names}.", file=file, names=names)
             )
         if shorter:
-            yield f"{file} lists files that are shorter than when they were collected: {some_of(shorter)}"
+            yield f"{file} lists files that are shorter than when they were collected: {first_names(shorter)}"
 
 
-def _unread(inputs: list[InputFile], given: set[str]) -> Iterator[str]:
-    """Yield a line for each file that should have been read: damaged ones, and those that were named one by one."""
+def _unread_messages(inputs: list[InputFile], given: set[str]) -> Iterator[str]:
+    """Yield a message for each skipped file that is damaged or was named explicitly."""
     for entry in inputs:
         if entry.skipped not in (None, OUTSIDE_WINDOW) and (entry.path in given or _is_damage(entry.skipped)):
-            yield f"{entry.path}: {_IN_WORDS.get(entry.skipped, entry.skipped)}"
+            yield f"{entry.path}: {_SKIP_MESSAGES.get(entry.skipped, entry.skipped)}"
 
 
-def _silent_sources(opened: Sequence[Opened], alone: bool, inputs: Sequence[InputFile]) -> Iterator[str]:
-    """Yield the sources in which there are files, but nothing that could be read, and of which no problem is known."""
+def _unrecognised_sources(
+    opened: Sequence[OpenedSource], is_only_folder: bool, inputs: Sequence[InputFile]
+) -> Iterator[str]:
+    """Yield the sources that contain only unrecognised files and have no other reported problem."""
     for source in opened:
-        label = _label(source, alone)
+        label = _name_prefix(source, is_only_folder)
         entries = [entry for entry in inputs if label in ("", entry.path) or entry.path.startswith(f"{label}/")]
         named = any(entry.skipped and entry.path == source.given for entry in entries) or source.problems
         if entries and not (source.inside or named or any(map(_was_read, entries))):
@@ -272,6 +286,6 @@ def _was_read(entry: InputFile) -> bool:
     return entry.bytes > 0 and (is_made_by_daemon or entry.events > 0)
 
 
-def _nothing(sources: Sequence[str], problems: list[str]) -> str:
+def _nothing_to_read_message(sources: Sequence[str], problems: list[str]) -> str:
     reasons = "\n".join(problems) or f"{', '.join(sources)}: {_UNKNOWN}"
     return f"{reasons}\nGive a bundle of hb_report or crm report, a node's folder, a log, or an output of crm_mon."

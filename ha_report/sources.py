@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from ha_report.errors import UserError
-from ha_report.files.bundle_format import some_of
+from ha_report.files.bundle_format import first_names
 from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import InputFile
 from parsers.source_files import MemberChoice, files_of
@@ -29,16 +29,16 @@ if TYPE_CHECKING:
     from collectors.archives.safe_members import Unpacked
     from collectors.archives.split_parts import ArchiveParts
 
-MOST_NESTED = 100  # archives inside the sources that are unpacked
-DEEPEST_NESTED = 3  # levels of archives within archives
+MAX_NESTED = 100  # archives inside the sources that are unpacked
+MAX_NESTING_DEPTH = 3  # levels of archives within archives
 STDIN = "-"  # the source that is standard input
-_MOST_REASONS = 5  # each refused link has a reason of its own
+_MAX_REASONS = 5  # each refused link has a reason of its own
 BEYOND_LIMIT = "an archive that is not unpacked"
 _FIRST_PARTS = ("00", "01", "aa")  # name endings of the first part of a split archive
 
 
 @dataclass
-class Opened:
+class OpenedSource:
     """A source or nested archive, available as a readable directory or file."""
 
     given: str
@@ -51,7 +51,7 @@ class Opened:
     cut: str | None = None  # the file in which a damaged archive ends
 
 
-class Opener(NamedTuple):
+class SourceOpener(NamedTuple):
     """Opens sources, writing temporary files to `scratch`."""
 
     scratch: Path
@@ -59,7 +59,7 @@ class Opener(NamedTuple):
     limits: UnpackLimits
     whole: bool = False  # also unpack files that are unrelated to the cluster
 
-    def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[Opened]:
+    def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[OpenedSource]:
         """Yield the sources that can be opened; add a message to `problems` for each that cannot."""
         split = {source: parts for source in sources if (parts := _parts(Path(source)))}
         later = {path for parts in split.values() for path in (*parts.paths[1:], *parts.after_gap)}
@@ -68,28 +68,28 @@ class Opener(NamedTuple):
                 if Path(source) not in later:
                     yield self._open(source, split.get(source), self.scratch / str(number))
             except OSError as problem:
-                problems.append(f"{shown(source)}: {_words(problem)}")
+                problems.append(f"{source_display_name(source)}: {_error_message(problem)}")
 
-    def _open(self, source: str, parts: ArchiveParts | None, into: Path) -> Opened:
-        path, given = Path(source), shown(source)
+    def _open(self, source: str, parts: ArchiveParts | None, into: Path) -> OpenedSource:
+        path, given = Path(source), source_display_name(source)
         if source == STDIN or path.is_fifo():
             self.progress(f"Reading {given}")
-            path = _kept(source, into.with_suffix(".piped"))
+            path = _save_pipe(source, into.with_suffix(".piped"))
         if path.is_dir() or not (parts or is_archive_file(path)):
-            return Opened(given, path)
+            return OpenedSource(given, path)
         self.progress(f"Unpacking {given}")
         return self._archive(given, parts or path, into)
 
-    def nested(self, sources: Sequence[Opened]) -> list[Opened]:
+    def nested(self, sources: Sequence[OpenedSource]) -> list[OpenedSource]:
         """Unpack the archives inside the sources; an sos report, for example, contains a crm_report."""
         waiting = [(source, source, Path(), 1) for source in sources if source.root.is_dir()]
-        found: list[Opened] = []
+        found: list[OpenedSource] = []
         while waiting:
             source, container, parent_path, depth = waiting.pop(0)
             beyond: dict[str, list[str]] = {}
             for file, archive in _archives_in(container):
                 name = parent_path / file
-                if limit := _limit_at(len(found), depth):
+                if limit := _exceeded_limit(len(found), depth):
                     container.archives[file] = f"{BEYOND_LIMIT}: {limit}; give it by itself"
                     beyond.setdefault(limit, []).append(str(name))
                     continue
@@ -99,15 +99,15 @@ class Opener(NamedTuple):
                 container.archives[file] = f"an archive: its files follow as {name}/"
                 waiting.append((source, found[-1], name, depth + 1))
             source.problems += [
-                f"{source.given}: {limit}; give these by themselves: {some_of(names)}"
+                f"{source.given}: {limit}; give these by themselves: {first_names(names)}"
                 for limit, names in beyond.items()
             ]
         return found
 
-    def _archive(self, given: str, files: Path | ArchiveParts, into: Path) -> Opened:
+    def _archive(self, given: str, files: Path | ArchiveParts, into: Path) -> OpenedSource:
         """Unpack the relevant members of an archive."""
-        path = files if isinstance(files, Path) else _joined(given, files, into.with_suffix(".joined"))
-        archive, unopened = _chosen(path, into, self.limits, whole=self.whole)
+        path = files if isinstance(files, Path) else _join_parts(given, files, into.with_suffix(".joined"))
+        archive, unopened = _unpack_relevant(path, into, self.limits, whole=self.whole)
         refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
         problems = [f"{given}: {archive.damage}"] if archive.damage else []
         beyond = [entry for entry, member in zip(refused, archive.refused, strict=True) if member.is_beyond_limit]
@@ -117,20 +117,20 @@ class Opener(NamedTuple):
                 f"{given}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
             )
         cut = os.path.relpath(archive.cut, archive.root) if archive.cut else None
-        return Opened(given, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
+        return OpenedSource(given, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
 
 
 def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
     """Return a message for each reason why members were not unpacked, naming the first such member."""
     by_reason = grouped(refused, lambda entry: entry.skipped)
     lines = []
-    for reason, (first, *others) in islice(by_reason.items(), _MOST_REASONS):
+    for reason, (first, *others) in islice(by_reason.items(), _MAX_REASONS):
         more = f" (and {len(others):,} more)" if others else ""
         lines.append(f"{given}: {first.path}{more} was {reason}")
     return lines
 
 
-def _chosen(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
+def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
     from collectors.archives.unpack import unpack  # noqa: PLC0415
 
@@ -138,12 +138,10 @@ def _chosen(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tup
         return unpack(path, into, limits), Counter()
     choice = MemberChoice()
     archive = unpack(path, into, limits, choice.wants)
-    if not choice.was_right(into):
+    if not choice.layouts_match(into):
         shutil.rmtree(into)
         return unpack(path, into, limits), Counter()
-    if needed := {
-        target for link, target in archive.dangling.items() if choice.skips(target) and choice.follows(link)
-    }:
+    if needed := {target for link, target in archive.dangling.items() if choice.skips(target) and choice.follows(link)}:
         shutil.rmtree(into)
         choice = MemberChoice(needed)
         archive = unpack(path, into, limits, choice.wants)
@@ -161,13 +159,13 @@ def _is_unit_alias(member: str, archive: Unpacked, choice: MemberChoice) -> bool
     return path in archive.dangling and not choice.follows(path)
 
 
-def _limit_at(count: int, depth: int) -> str | None:
-    if depth > DEEPEST_NESTED:
-        return f"at most {DEEPEST_NESTED} levels of inner archives are unpacked"
-    return f"at most {MOST_NESTED} inner archives are unpacked" if count >= MOST_NESTED else None
+def _exceeded_limit(count: int, depth: int) -> str | None:
+    if depth > MAX_NESTING_DEPTH:
+        return f"at most {MAX_NESTING_DEPTH} levels of inner archives are unpacked"
+    return f"at most {MAX_NESTED} inner archives are unpacked" if count >= MAX_NESTED else None
 
 
-def _archives_in(container: Opened) -> Iterator[tuple[str, Path | ArchiveParts]]:
+def _archives_in(container: OpenedSource) -> Iterator[tuple[str, Path | ArchiveParts]]:
     """Yield the archives in a directory; note its unrelated files, and the later parts of split archives."""
     for file in files_of(container.root, "", container.unopened):
         if file.unreadable or file.same_as or file.name in container.archives:
@@ -191,7 +189,7 @@ def _parts(path: Path) -> ArchiveParts | None:
     return None
 
 
-def _joined(given: str, parts: ArchiveParts, into: Path) -> Path:
+def _join_parts(given: str, parts: ArchiveParts, into: Path) -> Path:
     from collectors.archives.split_parts import join  # noqa: PLC0415
 
     try:
@@ -202,7 +200,7 @@ def _joined(given: str, parts: ArchiveParts, into: Path) -> Path:
         ) from problem
 
 
-def shown(source: str) -> str:
+def source_display_name(source: str) -> str:
     """Return the name of a source in messages."""
     return "stdin" if source == STDIN else source
 
@@ -216,14 +214,14 @@ def needs_scratch(source: str) -> bool:
         return False  # the error is reported when the source is opened
 
 
-def _kept(source: str, into: Path) -> Path:
+def _save_pipe(source: str, into: Path) -> Path:
     """Save piped input to the file `into`, since it is read more than once."""
-    with _piped(source) as pipe, into.open("xb") as file:
+    with _open_pipe(source) as pipe, into.open("xb") as file:
         shutil.copyfileobj(pipe, file)
     return into
 
 
-def _piped(source: str) -> BinaryIO:
+def _open_pipe(source: str) -> BinaryIO:
     """Open a pipe without waiting for a writer; some daemons keep an idle FIFO among their logs."""
     if source != STDIN:
         descriptor = os.open(source, os.O_RDONLY | os.O_NONBLOCK)
@@ -235,7 +233,7 @@ def _piped(source: str) -> BinaryIO:
     return os.fdopen(descriptor, "rb")
 
 
-def _words(problem: OSError) -> str:
+def _error_message(problem: OSError) -> str:
     if isinstance(problem, FileNotFoundError):
         return "no such file or folder; give the path of a bundle, a node's folder or a log"
     return (problem.strerror or str(problem)).lower()

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 
 # Not compiled here, since only --from and --to need them.
 _AGO = r"-?(?P<number>\d+)\s*(?P<unit>[YymdHhMS])"
-_CLOCK = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
-_TWO_WAYS = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
+_TIME_OF_DAY = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
+_AMBIGUOUS_DATE = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
 _UNITS = {
     "Y": "years",
     "y": "years",
@@ -52,12 +52,12 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
         return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
     if text.startswith("cts:"):
         raise ValueError("CTS test numbers are not supported; give the time of the test")
-    return _moment(text, local)
+    return _parse_absolute(text, local)
 
 
 def is_time_of_day(text: str) -> bool:
     """Return whether `text` is a time without a date, such as 14:00 or 2pm."""
-    return re.fullmatch(_CLOCK, text.strip()) is not None
+    return re.fullmatch(_TIME_OF_DAY, text.strip()) is not None
 
 
 def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
@@ -72,10 +72,10 @@ def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
         raise ValueError(f"{text!r} is too long ago") from error
 
 
-def _moment(text: str, now: datetime) -> datetime:
+def _parse_absolute(text: str, now: datetime) -> datetime:
     from dateutil import parser  # noqa: PLC0415 - only for --from and --to
 
-    found = re.search(_TWO_WAYS, text)
+    found = re.search(_AMBIGUOUS_DATE, text)
     if found and int(found["one"]) <= MONTHS and int(found["other"]) <= MONTHS and found["one"] != found["other"]:
         raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")
     if text.isdigit() and len(text) < len("20070905"):
@@ -140,10 +140,10 @@ class TimeWord(str):
         return TimeWord(self.time_us, dated=self.dated, zone=zone)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return _again, (self.time_us, self.dated)
+        return _unpickle_time_word, (self.time_us, self.dated)
 
 
-def _again(time_us: int, dated: bool) -> TimeWord:
+def _unpickle_time_word(time_us: int, dated: bool) -> TimeWord:
     return TimeWord(time_us, dated=dated)
 
 

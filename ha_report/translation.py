@@ -15,9 +15,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-_NAME = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
-_KEPT = re.compile("\0(\\d+)\0")
-UNTOLD = "its {name}"
+_PLACEHOLDER = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
+_VALUE_MARKER = re.compile("\0(\\d+)\0")
+MISSING_VALUE = "its {name}"
 _SENTENCE_END = "。"  # not followed by a space
 
 Translate = Callable[[str, str | None, int | None], str | None]  # template, its plural, the count -> None: not known
@@ -79,7 +79,7 @@ class Phrase(str):
         return Phrase.joined((other, self), "")
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return _again, (str(self), {name: getattr(self, name) for name in self.__slots__})
+        return _unpickle_phrase, (str(self), {name: getattr(self, name) for name in self.__slots__})
 
 
 def with_words(text: str, change: Callable[[str], str]) -> str:
@@ -109,7 +109,7 @@ def words_in(texts: Iterable[object]) -> list[str]:
     return words
 
 
-def _again(text: str, known: Mapping[str, Any]) -> Phrase:
+def _unpickle_phrase(text: str, known: Mapping[str, Any]) -> Phrase:
     """Rebuild a pickled phrase."""
     return Phrase._create(text, **known)  # noqa: SLF001 -- pickle needs a module-level function
 
@@ -131,11 +131,11 @@ def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
             yield from pieces(part, translate, text.gap if number else gap)
     else:
         template = translate(text.template, text.plural, text.number)
-        wording = str(text) if template is None else _said(template, text.words, translate)
+        wording = str(text) if template is None else _fill_translation(template, text.words, translate)
         yield Piece(wording, template is not None, gap)
 
 
-def gap_behind(before: str, piece: Piece) -> str:
+def separator_before(before: str, piece: Piece) -> str:
     """Return the separator between `before` and `piece`; there is none after a Japanese full stop."""
     return "" if not before or before.endswith(_SENTENCE_END) else piece.gap
 
@@ -144,55 +144,55 @@ def translated(text: str, translate: Translate) -> str:
     """Translate a text; parts without a translation stay in English."""
     whole = ""
     for piece in pieces(text, translate):
-        whole += gap_behind(whole, piece) + piece.text
+        whole += separator_before(whole, piece) + piece.text
     return whole
 
 
-def _said(template: str, words: Mapping[str, Any], translate: Translate) -> str:
+def _fill_translation(template: str, words: Mapping[str, Any], translate: Translate) -> str:
     translated_words = {
         name: translated(word, translate) if isinstance(word, Phrase) else word for name, word in words.items()
     }
-    return filled(template, translated_words, translate(UNTOLD, None, None) or UNTOLD)
+    return filled(template, translated_words, translate(MISSING_VALUE, None, None) or MISSING_VALUE)
 
 
-def filled(template: str, words: Mapping[str, Any], fallback: str = UNTOLD) -> str:
+def filled(template: str, words: Mapping[str, Any], fallback: str = MISSING_VALUE) -> str:
     """Fill in the placeholders of a template; braces inside the values are not expanded."""
     if "{" not in template:
         return template
     if "|" not in template:
-        pieces = [*_cut(template)]
-        pieces[1::2] = [_word(name, None, words, fallback)[0] for name in pieces[1::2]]
+        pieces = [*_split_template(template)]
+        pieces[1::2] = [_placeholder_value(name, None, words, fallback)[0] for name in pieces[1::2]]
         return "".join(pieces)
     kept: list[tuple[str, bool]] = []  # each value, and whether it is a default that may contain placeholders
 
     def keep(found: re.Match[str]) -> str:
-        kept.append(_word(found[1], found[2], words, fallback))
+        kept.append(_placeholder_value(found[1], found[2], words, fallback))
         return f"\0{len(kept) - 1}\0"
 
-    while _NAME.search(template):
-        template = _NAME.sub(keep, template)
-    text = _opened(template, kept)
+    while _PLACEHOLDER.search(template):
+        template = _PLACEHOLDER.sub(keep, template)
+    text = _expand_markers(template, kept)
     # An empty default leaves two spaces in a row.
     return re.sub(" +", " ", text).rstrip() if ("", True) in kept else text
 
 
 @lru_cache(maxsize=1024)
-def _cut(template: str) -> tuple[str, ...]:
+def _split_template(template: str) -> tuple[str, ...]:
     """Split a template without defaults into alternating literal texts and placeholder names."""
-    pieces = _NAME.split(template)  # triples of text, name and default; the default is always None here
+    pieces = _PLACEHOLDER.split(template)  # triples of text, name and default; the default is always None here
     return tuple(piece for number, piece in enumerate(pieces) if number % 3 < 2)  # noqa: PLR2004 -- see above
 
 
-def _word(name: str, default: str | None, words: Mapping[str, Any], fallback: str) -> tuple[str, bool]:
+def _placeholder_value(name: str, default: str | None, words: Mapping[str, Any], fallback: str) -> tuple[str, bool]:
     word = words.get(name)
     if word or (word is not None and default is None):
         return str(word), False
     return (default, True) if default is not None else (fallback.replace("{name}", name), False)
 
 
-def _opened(text: str, kept: list[tuple[str, bool]]) -> str:
+def _expand_markers(text: str, kept: list[tuple[str, bool]]) -> str:
     def put(found: re.Match[str]) -> str:
         inner, is_template = kept[int(found[1])]
-        return _opened(inner, kept) if is_template else inner
+        return _expand_markers(inner, kept) if is_template else inner
 
-    return _KEPT.sub(put, text)
+    return _VALUE_MARKER.sub(put, text)

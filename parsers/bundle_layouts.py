@@ -49,11 +49,13 @@ class Layout:
 
     @cached_property
     def _regex(self) -> re.Pattern[str]:
-        return _one_regex(self.paths)
+        return _combined_regex(self.paths)
 
 
 _SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
-_CONFIGURED = r"apache2|bind|haproxy|httpd|my|my\.cnf\.d|mysql|named|nginx|postfix|postgresql|redis|samba|squid"
+_SERVICE_CONFIG_NAMES = (
+    r"apache2|bind|haproxy|httpd|my|my\.cnf\.d|mysql|named|nginx|postfix|postgresql|redis|samba|squid"
+)
 # Outputs that consist of messages, often without a time: of the kernel, of daemons, and of the scheduler on the CIB.
 _WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
 _ROTATED = r"(?:[-.]\d[^/]*)?"
@@ -102,7 +104,7 @@ _SOS: Rows = (
     (r"var/log/audit/audit\.log(?:\.1)?|sos_commands/(?:auditd|selinux)/ausearch_.*", "system-denials"),
     (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
     (rf"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?{_ROTATED}", "system-jobs"),
-    (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
+    (rf"(?!.*-available/)(?:etc/(?:{_SERVICE_CONFIG_NAMES})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
     # sos stores the tail of an oversized file or output here, and links to it.
@@ -139,7 +141,7 @@ _OUTPUTS: Rows = (
     (rf"(?:[^/]+/)?(?:{_WITH_MESSAGES})", BY_CONTENT),
     (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump|out)", OUTPUT),
 )
-_OWN: Rows = (
+_HA_REPORT: Rows = (
     (r"[^/]+/hosts", "hosts"),
     (r"[^/]+/permissions\.txt", "system-listing"),
     *_OUTPUTS,
@@ -149,7 +151,7 @@ _REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", U
 
 # Tried in order, the most specific first.
 LAYOUTS = (
-    Layout("ha-report", r"manifest\.json", "manifest.json", _OWN),
+    Layout("ha-report", r"manifest\.json", "manifest.json", _HA_REPORT),
     Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
     Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
     Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
@@ -197,7 +199,7 @@ _SECTIONS: Rows = (
     (r"/proc/net/bonding/[^/]+", "system-bonds"),
     (r"systemctl --no-pager list-timers --all", "system-jobs"),
     (r"journalctl --no-pager --list-boot|last -wxF .*", "system-boots"),
-    (rf"/etc/(?:{_CONFIGURED})(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
+    (rf"/etc/(?:{_SERVICE_CONFIG_NAMES})(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"/var/log/zypp/history(?: - Last \d+ Lines)?", "system-package-log"),
     # This includes logs, which are read separately, and outdated configurations (cib-7.raw).
     (r".*", UNRELATED),
@@ -214,10 +216,10 @@ def kind_of_section(title: str) -> str:
     """Return the kind of a supportconfig section; `title` is its first line, such as "# /usr/sbin/crm_mon -r -1"."""
     if not title.startswith("# "):
         return BY_CONTENT
-    return _kind(_one_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip()))
+    return _kind(_combined_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip()))
 
 
-def _one_regex(rows: Rows) -> re.Pattern[str]:
+def _combined_regex(rows: Rows) -> re.Pattern[str]:
     return re.compile("|".join(f"({regex})" for regex, _ in rows) or "(?!)", re.DOTALL)
 
 

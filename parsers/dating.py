@@ -16,10 +16,17 @@ from parsers.file_kinds import BundleFile
 from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.daylight_saving import HOUR, ClockChange, SecondPass, changes_between, jumps
 from parsers.logs.year_and_zone import Clues, DatedLog, Dating
-from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_beside_lines, year_in_first_lines, years_of
+from parsers.logs.years import (
+    QuotedYear,
+    latest_undated,
+    quoted_year,
+    year_from_nearby_date,
+    year_in_first_lines,
+    years_of,
+)
 from parsers.logs.zone_alignment import Alignment, alignments
 
-_LATER = 30 * DAY  # how long other logs may continue after a log whose year is known
+_LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose year is known
 _QUARTER_US = QUARTER_S * SECOND
 _FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
 
@@ -73,7 +80,7 @@ class BundleDates:
         for dated in self.files:
             dated.is_after_repeat = is_after_repeat
         self._note_guessed_year(readings)
-        _name_doubtful_dates([dated.file for dated in self._logs], readings)
+        _note_ambiguous_dates([dated.file for dated in self._logs], readings)
 
     def _gather_clues(self) -> None:
         for dated in self._logs:
@@ -82,11 +89,11 @@ class BundleDates:
             for dated in self._logs:
                 dated.quoted = year_in_first_lines(dated.file.head) or dated.quoted
                 if dated.quoted is None and dated.file.log:
-                    dated.quoted = year_beside_lines(dated.file.log, dated.file.head)
+                    dated.quoted = year_from_nearby_date(dated.file.log, dated.file.head)
         for dated in self.files:
             file = dated.file
             if dated.quoted and file.log and (latest_us := latest_undated(file.log)) is not None:
-                date = add_years(latest_us, dated.quoted.years) + _LATER
+                date = add_years(latest_us, dated.quoted.years) + _LOG_OVERHANG
                 (file.clues.dates if dated.quoted.is_exact else self._guesses).append(date)
             for clues in (self._by_node[file.input.node], self._all):
                 clues.add(file.clues.dates, [] if file.has_viewer_times else file.clues.offsets)
@@ -173,7 +180,7 @@ class BundleDates:
             self._date_log(dated)
         self._make_events()
         self._move_zones()
-        return [_aligned(moved) for moved in found]
+        return [_alignment_note(moved) for moved in found]
 
     def _move_zones(self) -> None:
         """Update the zone of the shifted nodes' files, so that their statuses are shifted too."""
@@ -213,7 +220,7 @@ class BundleDates:
             )
 
 
-def _name_doubtful_dates(files: Sequence[BundleFile], readings: Readings) -> None:
+def _note_ambiguous_dates(files: Sequence[BundleFile], readings: Readings) -> None:
     notes = [
         Phrase(
             '{file}: dates such as "{written}" can be read in two ways; this one is taken as {day}. '
@@ -221,7 +228,7 @@ def _name_doubtful_dates(files: Sequence[BundleFile], readings: Readings) -> Non
             file=file.found.name, written=ambiguous_date[0], day=ambiguous_date[1],
         )
         for file in files
-        if file.restored and file.input.events and (ambiguous_date := file.restored.export.two_ways)
+        if file.restored and file.input.events and (ambiguous_date := file.restored.export.ambiguous_date)
     ]  # fmt: skip
     if notes:
         readings.caveats.append(Phrase("day and month may be swapped"))
@@ -248,7 +255,7 @@ def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockCh
     return sorted(changes, key=lambda change: min(abs((known or timedelta(0)) - offset) for known in change.offsets))
 
 
-def _aligned(moved: Alignment) -> str:
+def _alignment_note(moved: Alignment) -> str:
     minutes = abs(moved.shift_s) // 60
     return Phrase(
         "The logs from {node} use a different time zone than those from {peer}, or its clock is wrong: its times are shifted by {shift}, so that {count} events that both logged coincide.",

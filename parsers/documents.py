@@ -17,26 +17,26 @@ from ha_report.incident.model.node_system import SystemFacts
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree
-from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
+from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
-from parsers.status.recognise import looks_like
+from parsers.status.recognise import looks_like_status
 from parsers.system import tables
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
 
-_MOST_EMPTY = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
+_MAX_PADDING_LINES = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
 # show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
-LONGEST = 8192
-LARGEST = 64 << 20  # bytes that are read; real ones have a few kilobytes
+MAX_STATUS_LINE = 8192
+MAX_DOCUMENT_BYTES = 64 << 20  # bytes that are read; real ones have a few kilobytes
 
 Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
-XML_READ = ("cib", "crm_mon-xml", CLUSTER_CONF)
+XML_FORMATS = ("cib", "crm_mon-xml", CLUSTER_CONF)
 
 
 class ParsedDocument:
@@ -60,7 +60,7 @@ def read_document(
     document, time = ParsedDocument(), NodeTime(zone, collected_us)
     if known_format == CLUSTER_STOPPED:
         return document  # whether text or truncated XML
-    if known_format in XML_READ:
+    if known_format in XML_FORMATS:
         _read_xml(data, known_format, file, zone, document)
         return document
     text = data.decode("utf-8", "replace")
@@ -75,9 +75,9 @@ def read_document(
 
 def _is_cut_off(text: str, known_format: str | None) -> bool:
     if known_format == "ip-addr":
-        from parsers.network.reader import is_cut  # noqa: PLC0415 - readers are loaded at their first use
+        from parsers.network.reader import is_truncated  # noqa: PLC0415 - readers are loaded at their first use
 
-        return is_cut(text)
+        return is_truncated(text)
     return known_format == "crm-configure" and text.rstrip().endswith("\\")
 
 
@@ -88,13 +88,13 @@ def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
     lines, counted, empty, has_units = 0, 0, 0, False
     for heading, end in zip(headings, ends, strict=True):
         begin = heading.end()
-        kind = kind_of_section(text[begin + 1 : min(end, begin + LONGEST)].partition("\n")[0])
+        kind = kind_of_section(text[begin + 1 : min(end, begin + MAX_STATUS_LINE)].partition("\n")[0])
         has_units |= kind == UNITS
         if kind in (UNRELATED, UNITS):
             continue
         lines += text.count("\n", counted, begin)
         counted, empty = begin, empty + lines
-        if empty > _MOST_EMPTY:
+        if empty > _MAX_PADDING_LINES:
             document.damage = f"it has too many sections; the unread part begins on line {lines + 1}"
             return
         yield "\n" * lines + text[begin:end], kind
@@ -111,13 +111,13 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     head = text.lstrip("\n")[:HEAD]
     body = re.sub(r"\A(?:#.*\n)+", "", head)  # a section's first lines name its command
     xml = xml_format(body)
-    if xml in XML_READ:
+    if xml in XML_FORMATS:
         _read_xml(_without_comments(text).encode(), xml, file, zone, document)
         return
     lines = text.split("\n")
-    has_status = looks_like(body)
+    has_status = looks_like_status(body)
     if has_status:
-        document.snapshots += crm_mon_text.read_all([line[:LONGEST] for line in lines], file, zone)
+        document.snapshots += crm_mon_text.read_all([line[:MAX_STATUS_LINE] for line in lines], file, zone)
         document.undecoded += document.snapshots[-1].undecoded
     known_format = kind if kind in READERS else text_format(body) or ""
     facts = reader_of(known_format)(lines, file) if known_format in READERS else None
@@ -128,11 +128,11 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         # If the text also contains status output, that is unknown to the reader, but not undecoded.
         if not has_status and not isinstance(facts, VersionFacts):
             document.undecoded += facts.undecoded
-        document.facts += _of_the_system(facts, known_format, lines, file)
+        document.facts += _system_facts(facts, known_format, lines, file)
     document.facts += pasted_outputs(lines, body, file, known_format)
 
 
-def _of_the_system(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
+def _system_facts(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
     """Return the packages in a list of versions, or the mounts that appear below the output of df."""
     if isinstance(facts, VersionFacts):
         found = tables.packages(facts)
@@ -178,7 +178,7 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]
 
 def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the content of a file to `readings` and to its `entry` there; times without a zone are in `zone`."""
-    data, damage = read_beginning(path, LARGEST)
+    data, damage = read_beginning(path, MAX_DOCUMENT_BYTES)
     document = read_document(data, entry.format, entry.path, zone, collected_us)
     entry.bytes, entry.lines = len(data), data.count(b"\n") + (not data.endswith(b"\n"))
     entry.is_cut_off = document.is_cut_off
@@ -199,4 +199,4 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
 
 def _examples(data: bytes, places: list[Source]) -> Iterable[Evidence]:
     lines = data.decode("utf-8", "replace").split("\n") if places else []
-    return (Evidence(*place, lines[place.line - 1].strip()[:EXAMPLE_LENGTH]) for place in places[:EXAMPLES])
+    return (Evidence(*place, lines[place.line - 1].strip()[:EXAMPLE_LENGTH]) for place in places[:MAX_EXAMPLES])

@@ -6,12 +6,12 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.service_logs import COLLECTED
 from ha_report.incident.model.core import CLUSTER_STOPPED, InputFile
 from ha_report.times import SECOND
 from parsers import bundle_layouts
-from parsers.logs.collector_noise import answers_among
+from parsers.logs.collector_noise import command_output_lines
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues
 from parsers.readers_by_format import SYSTEM_READERS, TITLE, system_format
@@ -29,7 +29,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.source_files import Bundle, FoundFile
-from parsers.status.recognise import looks_like
+from parsers.status.recognise import looks_like_status
 from parsers.text import journal_file
 from parsers.text.dates import end_of_journal, latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
@@ -39,9 +39,9 @@ from parsers.text.restored_text import RestoredText, restore
 
 OWN_REPORT = "written by ha-report"
 HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
-_DATE_SECTION = when_used(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
-_LINE = when_used(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
-_ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
+_DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
+_LINE = lazy_compile(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
+_PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
 
 
 @dataclass(eq=False)
@@ -72,7 +72,7 @@ class BundleFile:
     @property
     def host_folder(self) -> str | None:
         """The parent directory of a per-host output such as `ip addr`, which does not name its host."""
-        return self.found.folders[-1] if self.input.format in _ABOUT_ITS_HOST and self.found.folders else None
+        return self.found.folders[-1] if self.input.format in _PER_HOST_FORMATS and self.found.folders else None
 
     @property
     def has_viewer_times(self) -> bool:
@@ -141,7 +141,7 @@ def _recognise(file: BundleFile) -> None:
     if kind == bundle_layouts.LOG:
         file.log = ParsedLog(file.input)
         return
-    if is_cluster_stopped(file.head) and not looks_like(file.head):
+    if is_cluster_stopped(file.head) and not looks_like_status(file.head):
         file.input.format = CLUSTER_STOPPED
         return
     file.input.format = xml_format(file.head)
@@ -154,7 +154,7 @@ def _recognise(file: BundleFile) -> None:
     elif is_json(file.head):
         file.input.skipped = "JSON: neither a log nor an output of crm_mon"
     else:
-        file.has_snapshot = looks_like(file.head)
+        file.has_snapshot = looks_like_status(file.head)
         file.log = ParsedLog(file.input)
         is_output = file.has_snapshot or file.found.name.endswith(COLLECTED)  # systemctl status indents its lines
         file.looks_wrapped = not is_output and looks_wrapped(file.head)
@@ -196,7 +196,7 @@ def _node_of(layout: bundle_layouts.Layout, files: Sequence[BundleFile]) -> str 
     return next((match[1] for match in matches if match), None)
 
 
-def drop_answers(file: BundleFile, log: ParsedLog) -> None:
+def drop_command_output(file: BundleFile, log: ParsedLog) -> None:
     """Drop the events without a timestamp from command outputs: they answer the collector, and were not logged.
 
     Cluster statuses are exempt, since their messages are about the cluster.
@@ -208,12 +208,12 @@ def drop_answers(file: BundleFile, log: ParsedLog) -> None:
             file.input.undecoded, file.input.undecoded_count = [], 0
     elif None in log.times and has_sections(file.head):
         untimed = {line for line, time_us in zip(log.lines, log.times, strict=True) if time_us is None}
-        answers = answers_among(untimed, file.found.path)
+        answers = command_output_lines(untimed, file.found.path)
         log.keep([index for index, line in enumerate(log.lines) if line not in answers])
         file.input.events = len(log.times)
 
 
-def name_log_format(file: BundleFile) -> None:
+def set_log_format(file: BundleFile) -> None:
     """Set the final format of a file that was tentatively read as a log."""
     entry = file.input
     if file.journal_form:

@@ -22,9 +22,9 @@ from parsers.file_kinds import (
     add_original_size,
     add_text_clues,
     apply_layout,
-    drop_answers,
-    name_log_format,
+    drop_command_output,
     recognise_file,
+    set_log_format,
     skip_own_reports,
 )
 from parsers.logs import event_limit
@@ -55,14 +55,14 @@ class ReadOptions(NamedTuple):
     converts_journals: bool = True  # convert binary journals with journalctl
 
 
-_USUAL = ReadOptions()
+_DEFAULT_OPTIONS = ReadOptions()
 
 
 def read(
     sources: Sequence[tuple[Path, str]],
     zone: tzinfo | None,
     local: tzinfo,
-    options: ReadOptions = _USUAL,
+    options: ReadOptions = _DEFAULT_OPTIONS,
 ) -> Readings:
     """Return the content of all `sources`: pairs of a directory or file, and the name to put before its files.
 
@@ -78,8 +78,8 @@ def read(
     _skip_rotated_logs(files, window)
     _read_logs([file for file in files if file.log is not None], window, options)
     logs = [file.log for file in files if file.log is not None]
-    event_limit.keep_most(logs, event_limit.MOST_EVENTS)
-    notes += event_limit.notes_of(logs, event_limit.MOST_EVENTS)
+    event_limit.trim_events(logs, event_limit.MAX_EVENTS)
+    notes += event_limit.notes_of(logs, event_limit.MAX_EVENTS)
     notes += [
         f"{file.found.name}: its lines look broken, so parts of messages may be missing. Provide the file they were copied from."
         for file in files
@@ -105,14 +105,14 @@ def read(
         [dated.events for dated in dates.files if dated.file.found.kind == OUTPUT],
         [dated.events for dated in dates.files if dated.file.found.kind != OUTPUT],
     )
-    for rotated in _by_log(dates.files):
+    for rotated in _group_rotated(dates.files):
         repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
             _add_content(dated, repeated | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), aliases, readings)
             add_original_size(dated.file)
     _date_facts(files, readings)
-    _name_nodes_of_facts(files, readings)
+    _assign_facts_to_nodes(files, readings)
     return readings
 
 
@@ -157,8 +157,8 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
     logs = [Log(file.found.path, file.input, _section(file, window)) for file in files]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
-        drop_answers(file, log)
-        name_log_format(file)
+        drop_command_output(file, log)
+        set_log_format(file)
         file.clues = clues_of(log)
 
 
@@ -190,7 +190,7 @@ def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:
     return known
 
 
-def _by_log(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
+def _group_rotated(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
     """Group the rotated files of each log, oldest first; any other file forms a group of one."""
     groups: dict[object, list[DatedFile]] = defaultdict(list)
     for dated in files:
@@ -218,7 +218,7 @@ def _add_content(dated: DatedFile, repeated: set[Source], collected_us: int, rea
 
 
 def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list[Event], readings: Readings) -> None:
-    if _is_foreign(file, log):
+    if _is_unrelated_log(file, log):
         readings.foreign.add(file.found.name)
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
@@ -235,14 +235,14 @@ def _add_sudo_commands(dated: DatedFile, collected_us: int, aliases: Mapping[str
     last_us = log.last and not log.last.dated and dated.log.with_year(log.last.time_us)
     time = NodeTime(dated.zone, last_us or collected_us)
     by_node: dict[str | None, list[SudoCommand]] = defaultdict(list)
-    for host, command in sudo_lines.commands(sudo_lines.thinned(log.sudo_lines), entry.path, time):
+    for host, command in sudo_lines.commands(sudo_lines.limit_lines(log.sudo_lines), entry.path, time):
         by_node[aliases.get(host, host) if host and len(log.hosts) > 1 else entry.node or host].append(command)
     readings.facts += [
         FileFacts(entry.path, node, None, SystemFacts(sudo_commands=tuple(rows))) for node, rows in by_node.items()
     ]
 
 
-def _is_foreign(file: BundleFile, log: ParsedLog) -> bool:
+def _is_unrelated_log(file: BundleFile, log: ParsedLog) -> bool:
     """Return whether a file is a completely read log without any cluster message."""
     is_log = log.first is not None and not file.is_document
     return is_log and log.section is None and not (log.event_fields or log.programs or file.input.format == "date")
@@ -293,7 +293,7 @@ def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
     ]
 
 
-def _name_nodes_of_facts(files: Iterable[BundleFile], readings: Readings) -> None:
+def _assign_facts_to_nodes(files: Iterable[BundleFile], readings: Readings) -> None:
     """Assign facts to the node that their directory is named after, if only a status mentions that node."""
     known = Counter(node.name for snapshot in readings.snapshots for node in snapshot.nodes)
     nodes = {file.found.name: file_node(file.found.folders, None, known) for file in files}

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from importlib import import_module
 from typing import Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import MachineFacts
 from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXTS, formats_in
@@ -46,7 +46,7 @@ _PASTED = ("drbd", "open-files", "processes", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 # The title, or how the log of a package manager begins.
-_FIRST_LINE = when_used(
+_FIRST_LINE = lazy_compile(
     r"# ha-report: (?P<name>[a-z-]+)$"
     rf"|{_TIME} (?:startup (?:archives|packages) |status [a-z-]+ \S+ \S+$|(?:install|upgrade|remove|purge|configure|trigproc) \S+ \S+ \S+$)"
     rf"|Start-Date: \d{{4}}-|{_TIME}\S* (?:INFO --- logging initialized|SUBDEBUG (?:Installed|Upgraded?|Erase): )"

@@ -8,7 +8,7 @@ from collections.abc import Container
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import CLUSTER_STOPPED
 
 CLUSTER_CONF = "cluster.conf"
@@ -16,12 +16,12 @@ MANIFEST = "manifest"  # of ha-report's own bundles
 HEAD = 1 << 16  # bytes at the beginning of a file that are searched
 
 # A crash, or a log that was cut while a program wrote it, leaves NULs between lines.
-_HOLE = when_used(rb"\n\0{64,}")
+_NUL_RUN = lazy_compile(rb"\n\0{64,}")
 _CONTROL_BYTES = bytes([*range(0x01, 0x08), *range(0x0E, 0x1B), *range(0x1C, 0x20)])
-_MOSTLY_TEXT = 0.02  # share of control characters up to which a file is text: a crash may leave NULs in a log
+_MAX_CONTROL_RATIO = 0.02  # share of control characters up to which a file is text: a crash may leave NULs in a log
 
 
-class ContentRow(NamedTuple):
+class FormatSignature(NamedTuple):
     """A format that a regex recognises in the first 64 KiB of a file; ^ matches at each line.
 
     Every match contains one of `words`.  Most files contain none, and the regex takes a hundred times as long.
@@ -39,17 +39,17 @@ class ContentRow(NamedTuple):
 
 
 XML = (
-    ContentRow(
+    FormatSignature(
         "crm_mon-xml",
         r"<(?:crm_mon|pacemaker-result)\b",
         '<crm_mon version="1.1.24">',
         ("<crm_mon", "<pacemaker-result"),
     ),
-    ContentRow("cib", r"<cib\b", '<cib validate-with="pacemaker-1.2" epoch="7">', ("<cib",)),
-    ContentRow(
+    FormatSignature("cib", r"<cib\b", '<cib validate-with="pacemaker-1.2" epoch="7">', ("<cib",)),
+    FormatSignature(
         CLUSTER_CONF, r"<cluster\s[^>]*\bconfig_version=", '<cluster config_version="8" name="alpha">', ("<cluster",)
     ),
-    ContentRow("html", r"(?i)<!doctype html|<html\b", "<html><head><title>Cluster status</title>", ("<",)),
+    FormatSignature("html", r"(?i)<!doctype html|<html\b", "<html><head><title>Cluster status</title>", ("<",)),
 )
 
 # What status commands print where no cluster runs.  Sources: Pacemaker's tools/crm_mon.c, pcs/cluster.py of pcs.
@@ -58,7 +58,7 @@ _NOT_RUNNING = (
     r"|^(?:.{0,80}: )?(?:Could not connect to the CIB|Signon to CIB failed): (?!Permission denied)|<error>[^<]*cluster is not available on this node"
 )
 # A timestamp, PID or routine log level, none of which occurs in the errors of status commands.
-_OF_A_LOG = when_used(r"\d\d:\d\d:\d\d|\[\d+\]:|\b(?:info|notice): ")
+_LOG_MARKER = lazy_compile(r"\d\d:\d\d:\d\d|\[\d+\]:|\b(?:info|notice): ")
 
 _LSOF_ROW = r"\S+ +\d{1,9} .{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2}) +(?:REG|DIR|BLK|CHR) "
 _FUSER_HEAD = r" *USER +PID +ACCESS +COMMAND"
@@ -77,61 +77,61 @@ IFCONFIG_HEADS = (
     "Link encap", "Protokoll", "Lien encap", "Encapsulamento do Link", "Zapouzdření", "kapseldus", "Länkenkaps", "リンク方法",
 )  # fmt: skip
 TEXTS = (
-    ContentRow("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",), "network.reader.read"),
-    ContentRow("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags="), "network.reader.read"),
-    ContentRow("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",), "network.reader.read"),
-    ContentRow("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",), "network.reader.read"),
-    ContentRow("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_"), "network.reader.read"),
-    ContentRow("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",), "membership.reader.read"),
-    ContentRow("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm "), "membership.reader.read"),
-    ContentRow("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms"), "configuration.text.read"),
-    ContentRow("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:"), "configuration.text.read"),
-    ContentRow("quorum", r"^Quorum information$|^Quorum provider:", "Quorum information", ("Quorum ",), "membership.reader.read"),
-    ContentRow("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID "), "membership.reader.read"),
-    ContentRow("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",), "membership.reader.read"),
-    ContentRow(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("luster ", "to the CIB", "to CIB failed"), "membership.reader.read"),
-    ContentRow("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue"), "membership.versions.read"),
-    ContentRow("hana-attributes", r"^[ \t]*Hosts +.*\b(?:roles|sync_state)\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ",), "status.hana.read"),
-    ContentRow("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump"), "machine.sbd.read_slots"),
-    ContentRow("drbd", r"^ *\d+: cs:[A-Z]\w+|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:"), "machine.drbd.read_state"),
-    ContentRow("units", r"^\W{0,3}(?:x )?(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: ", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ",), "machine.units.read"),
-    ContentRow("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet"), "machine.sockets.read"),
-    ContentRow("open-files", rf"^(?:{_LSOF_ROW}|{_FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS "), "machine.open_files.read"),
-    ContentRow("processes", rf"^(?:{PS_HEAD} *$|{PS_ROW}|{PS_TREE}|{_PS_CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "systemd", "init", "pstree", "pgrep "), "machine.processes.read"),
-    ContentRow("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) |^Chain INPUT \(policy \w+ \d", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ", "Chain INPUT "), "machine.firewall.read"),
-    ContentRow("firewalld-zones", r"^\S+ \((?:default, )?active\)\n +target: ", "public (active)\n  target: default", ("active)",), "machine.firewall.read_zones"),
-    ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",), "machine.disks.read"),
-    ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost"), "membership.reader.read"),
-    ContentRow("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",), "machine.sbd.read_settings"),
-    ContentRow("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common"), "machine.drbd.read_conf"),
-    ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",), "machine.manifest.read"),
-    ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",), "system.tables.hosts"),
+    FormatSignature("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",), "network.reader.read"),
+    FormatSignature("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags="), "network.reader.read"),
+    FormatSignature("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",), "network.reader.read"),
+    FormatSignature("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",), "network.reader.read"),
+    FormatSignature("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_"), "network.reader.read"),
+    FormatSignature("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",), "membership.reader.read"),
+    FormatSignature("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm "), "membership.reader.read"),
+    FormatSignature("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms"), "configuration.text.read"),
+    FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:"), "configuration.text.read"),
+    FormatSignature("quorum", r"^Quorum information$|^Quorum provider:", "Quorum information", ("Quorum ",), "membership.reader.read"),
+    FormatSignature("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID "), "membership.reader.read"),
+    FormatSignature("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",), "membership.reader.read"),
+    FormatSignature(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("luster ", "to the CIB", "to CIB failed"), "membership.reader.read"),
+    FormatSignature("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue"), "membership.versions.read"),
+    FormatSignature("hana-attributes", r"^[ \t]*Hosts +.*\b(?:roles|sync_state)\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ",), "status.hana.read"),
+    FormatSignature("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump"), "machine.sbd.read_slots"),
+    FormatSignature("drbd", r"^ *\d+: cs:[A-Z]\w+|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:"), "machine.drbd.read_state"),
+    FormatSignature("units", r"^\W{0,3}(?:x )?(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: ", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ",), "machine.units.read"),
+    FormatSignature("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet"), "machine.sockets.read"),
+    FormatSignature("open-files", rf"^(?:{_LSOF_ROW}|{_FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS "), "machine.open_files.read"),
+    FormatSignature("processes", rf"^(?:{PS_HEAD} *$|{PS_ROW}|{PS_TREE}|{_PS_CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "systemd", "init", "pstree", "pgrep "), "machine.processes.read"),
+    FormatSignature("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) |^Chain INPUT \(policy \w+ \d", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ", "Chain INPUT "), "machine.firewall.read"),
+    FormatSignature("firewalld-zones", r"^\S+ \((?:default, )?active\)\n +target: ", "public (active)\n  target: default", ("active)",), "machine.firewall.read_zones"),
+    FormatSignature("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",), "machine.disks.read"),
+    FormatSignature("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost"), "membership.reader.read"),
+    FormatSignature("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",), "machine.sbd.read_settings"),
+    FormatSignature("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common"), "machine.drbd.read_conf"),
+    FormatSignature(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",), "machine.manifest.read"),
+    FormatSignature("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",), "system.tables.hosts"),
 )  # fmt: skip
 
 
 # supportconfig's: "#==[ Command ]======================================#", then "# /usr/sbin/crm_mon -r -1"
-HEADING = when_used(r"^#==\[ .* \]=+#$", re.MULTILINE)
+HEADING = lazy_compile(r"^#==\[ .* \]=+#$", re.MULTILINE)
 NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
-_JSON = when_used(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
-_OWN_REPORT = when_used(rb'\s*\{\s*"schema"\s*:\s*"ha-report/')
+_JSON = lazy_compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
+_OWN_REPORT = lazy_compile(rb'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
 OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 # First bytes of files that people attach instead of text, what they are, and what to do.  Source: file(1), magic/Magdir.
 _UNPACK = "unpack it, and pass the folder"
-_TYPE = "provide the text itself, copied from its source"
-_FOREIGN = (
+_PROVIDE_TEXT = "provide the text itself, copied from its source"
+_UNSUPPORTED_TYPES = (
     (b"7z\xbc\xaf\x27\x1c", f"a 7z archive: {_UNPACK}"),
     (b"Rar!\x1a\x07", f"a RAR archive: {_UNPACK}"),
     (b"MSCF\0\0\0\0", f"a CAB archive: {_UNPACK}"),
     (b"%PDF-", "a PDF document: save its text as a file, and pass that (pdftotext -layout)"),
-    (b"\x89PNG\r\n", f"an image (PNG): {_TYPE}"),
-    (b"\xff\xd8\xff", f"an image (JPEG): {_TYPE}"),
-    (b"GIF8", f"an image (GIF): {_TYPE}"),
-    (b"BM", f"an image (BMP): {_TYPE}"),
-    (b"II*\0", f"an image (TIFF): {_TYPE}"),
-    (b"MM\0*", f"an image (TIFF): {_TYPE}"),
+    (b"\x89PNG\r\n", f"an image (PNG): {_PROVIDE_TEXT}"),
+    (b"\xff\xd8\xff", f"an image (JPEG): {_PROVIDE_TEXT}"),
+    (b"GIF8", f"an image (GIF): {_PROVIDE_TEXT}"),
+    (b"BM", f"an image (BMP): {_PROVIDE_TEXT}"),
+    (b"II*\0", f"an image (TIFF): {_PROVIDE_TEXT}"),
+    (b"MM\0*", f"an image (TIFF): {_PROVIDE_TEXT}"),
     (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "a Word, Excel or Outlook document: save it as plain text, and pass that"),
     (b"SQLite format 3\0", "an SQLite database: it contains no cluster log"),
 )
@@ -141,13 +141,13 @@ _OFFICE_MEMBERS = (
 )  # the first members of an office document's zip archive
 
 
-def foreign_kind(head: bytes) -> str | None:
+def describe_unsupported(head: bytes) -> str | None:
     """Describe a known but unsupported file type, with advice for the user; None for any other file."""
     if head.startswith(b"PK\x03\x04") and head[30:].startswith(_OFFICE_MEMBERS):
         return "an office document (such as Word): save it as plain text, and pass that"
     if head[8:12] == b"WEBP" or head[4:12] in (b"ftypheic", b"ftypavif"):
-        return f"an image: {_TYPE}"
-    known = next((kind for magic, kind in _FOREIGN if head.startswith(magic)), None)
+        return f"an image: {_PROVIDE_TEXT}"
+    known = next((kind for magic, kind in _UNSUPPORTED_TYPES if head.startswith(magic)), None)
     return known if b"\0" in head or head.startswith(b"%PDF-") else None
 
 
@@ -156,7 +156,7 @@ def is_cluster_stopped(head: str) -> bool:
 
     "Permission denied" does not count, since the cluster may be running.
     """
-    return not _OF_A_LOG.search(head) and text_format(head) == CLUSTER_STOPPED
+    return not _LOG_MARKER.search(head) and text_format(head) == CLUSTER_STOPPED
 
 
 def is_json(head: str) -> bool:
@@ -171,9 +171,9 @@ def is_own_report(head: bytes) -> bool:
 
 def is_binary(head: bytes) -> bool:
     """Return whether `head` is not text."""
-    text = _HOLE.sub(b"\n", head) if b"\0" in head else head
+    text = _NUL_RUN.sub(b"\n", head) if b"\0" in head else head
     controls = len(text) - len(text.translate(None, _CONTROL_BYTES))
-    return controls > len(text) * _MOSTLY_TEXT or text.count(b"\0") > len(text) // 2
+    return controls > len(text) * _MAX_CONTROL_RATIO or text.count(b"\0") > len(text) // 2
 
 
 def xml_format(head: str) -> str | None:
@@ -181,13 +181,13 @@ def xml_format(head: str) -> str | None:
     start = head.lstrip("\ufeff \t\r\n")
     if not start.startswith("<"):
         return None
-    return _first(XML, start)
+    return _first_matching_format(XML, start)
 
 
 @lru_cache(maxsize=256)  # called before the logs are read, and again after them
 def text_format(head: str) -> str | None:
     """Return the format of a text that is neither a log nor a snapshot; None if no row matches."""
-    return _first(TEXTS, head)
+    return _first_matching_format(TEXTS, head)
 
 
 def formats_in(head: str, formats: Container[str]) -> list[str]:
@@ -205,5 +205,5 @@ def has_sections(head: str) -> bool:
     return "#==[ " in head and HEADING.search(head) is not None
 
 
-def _first(rows: tuple[ContentRow, ...], head: str) -> str | None:
+def _first_matching_format(rows: tuple[FormatSignature, ...], head: str) -> str | None:
     return next((row.format for row in rows if row.is_in(head)), None)

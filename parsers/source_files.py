@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
 
-_DEEPEST = 8  # directory levels of an archive that are searched for a bundle
+_MAX_DEPTH = 8  # directory levels of an archive that are searched for a bundle
 
 
 class Bundle(NamedTuple):
@@ -27,7 +27,7 @@ class Bundle(NamedTuple):
         """Return the kind of a file, given its path within the source."""
         return self.layout.kind_of(path[len(self.folder) :])
 
-    def part_with(self, path: str) -> str:
+    def top_level_entry(self, path: str) -> str:
         """Return the bundle's top-level entry that contains `path`; a directory ends with a slash."""
         return self.folder + "".join(path[len(self.folder) :].partition("/")[:2])
 
@@ -57,17 +57,17 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     """
     seen: dict[tuple[int, int], str] = {}
     if not source.is_dir():
-        yield _found(source, name or str(source), None, seen)
+        yield _found_file(source, name or str(source), None, seen)
         return
     root = source.resolve()
     for path, bundles in _walk(source):
         kinds = [bundle.kind_of(path) for bundle in bundles]
         is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
         if UNRELATED not in kinds and not is_unit_alias:
-            found = _found(source / path, str(Path(name, path)), root, seen)
+            found = _found_file(source / path, str(Path(name, path)), root, seen)
             yield found._replace(kind=kinds[-1] if kinds else BY_CONTENT, bundles=bundles)
         elif unopened is not None:
-            unopened[bundles[0].part_with(path)] += 1
+            unopened[bundles[0].top_level_entry(path)] += 1
 
 
 def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
@@ -84,7 +84,7 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         yield from ((folder + name, bundles) for name in sorted(files))
 
 
-def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int], str]) -> FoundFile:
+def _found_file(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int], str]) -> FoundFile:
     """Return a file with its earlier name if it was found before, or the reason if it cannot be opened."""
     try:
         if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
@@ -126,8 +126,8 @@ class MemberChoice:
             return True
         self._used.add(bundle)
         if path != folder:
-            self.unopened[bundle.part_with(path)] += 1
-        return path == folder and bundle.part_with(path) == path  # the top-level directories identify the layout
+            self.unopened[bundle.top_level_entry(path)] += 1
+        return path == folder and bundle.top_level_entry(path) == path  # the top-level directories identify the layout
 
     def skips(self, path: str) -> bool:
         """Return whether a file is unrelated, according to the layouts guessed so far."""
@@ -139,7 +139,7 @@ class MemberChoice:
         bundle = self._bundle_of(link)
         return bundle is None or bundle.kind_of(link) not in (UNRELATED, UNITS)
 
-    def was_right(self, unpacked: Path) -> bool:
+    def layouts_match(self, unpacked: Path) -> bool:
         """Return whether the directories in `unpacked` have the layouts that were guessed."""
         try:
             return all(
@@ -152,8 +152,8 @@ class MemberChoice:
     def _bundle_of(self, path: str) -> Bundle | None:
         """Return the outermost bundle that seems to contain a path."""
         folder, parent = "", ""
-        for name in path.split("/", _DEEPEST)[:_DEEPEST]:
-            if folder not in self._guessed and (layout := _guess(parent, name, is_top=folder.count("/") <= 1)):
+        for name in path.split("/", _MAX_DEPTH)[:_MAX_DEPTH]:
+            if folder not in self._guessed and (layout := _guess_layout(parent, name, is_top=folder.count("/") <= 1)):
                 self._guessed[folder] = Bundle(folder, layout)
             if folder in self._guessed:
                 return self._guessed[folder]
@@ -162,7 +162,7 @@ class MemberChoice:
 
 
 @lru_cache(maxsize=256)
-def _guess(folder: str, name: str, *, is_top: bool) -> Layout | None:
+def _guess_layout(folder: str, name: str, *, is_top: bool) -> Layout | None:
     """Guess the layout from a directory's name or one of its entries; only layouts with a `folder` regex qualify.
 
     `Layout.signs` count only at the top of an archive, since directories named sys are common.

@@ -10,7 +10,7 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import refuse_links
 from reports.exports.report_json import SCHEMA
 
@@ -21,15 +21,15 @@ def check_destination(dest: Path, *, force: bool) -> None:
     """Raise DestinationInTheWay unless a report may be written to `dest`."""
     refuse_links(dest)
     if dest.exists() and not dest.is_dir():
-        raise DestinationInTheWay(f"{dest} is a file.\nA report is a folder: choose another name with -o.")
+        raise DestinationExists(f"{dest} is a file.\nA report is a folder: choose another name with -o.")
     names = names_in(dest)
     if names and not is_report(dest):
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{dest} holds other things than a report ({names[0]}), so nothing in it is replaced, not even by "
             "-Z/--force.\nChoose another folder with -o."
         )
     if names and not force:
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{dest} holds a report already.\nChoose another folder with -o, or replace that report with -Z/--force."
         )
 

@@ -11,12 +11,12 @@ from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 from ha_report.files import bundle_format
-from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.destination import exchange, refuse_links
 
-REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
+REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 def archive_of(dest: Path, ending: str) -> Path:
@@ -27,7 +27,7 @@ def archive_of(dest: Path, ending: str) -> Path:
 def check_name(dest: Path) -> None:
     """Raise DestinationInTheWay unless a new directory can have the name of `dest`."""
     if dest.name in ("", ".", "..") or not dest.name.isprintable():
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{str(dest)!r} cannot be the name of a bundle, which needs a new folder.\nGive a name, such as {dest / 'incident'}."
         )
 
@@ -36,39 +36,39 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
     """Raise DestinationInTheWay unless a bundle may be written to `dest`, and its archive to `archive`."""
     refuse_links(dest, archive)
     if dest.exists() and not dest.is_dir():
-        raise DestinationInTheWay(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
-    if found := strangers(dest):
-        raise DestinationInTheWay(
+        raise DestinationExists(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
+    if found := foreign_file(dest):
+        raise DestinationExists(
             f"{dest} contains files that ha-report did not create ({found}), so it is not replaced, not even by -Z/--force.\n"
             "Choose another name for the bundle."
         )
     if not force and (dest.exists() and any(dest.iterdir())):
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{dest} already contains a bundle.\nChoose another name, or replace it with -Z/--force."
         )
     if archive and archive.exists() and not (force and is_ours(archive, dest.name)):
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{archive} already exists.\nRemove it, choose another name for the bundle"
             + (", or replace it with -Z/--force." if is_ours(archive, dest.name) else ".")
         )
 
 
-def strangers(dest: Path) -> str | None:
+def foreign_file(dest: Path) -> str | None:
     """Return the name of a file in `dest` that does not belong to a bundle, None if there is none."""
     names = {entry.name for entry in dest.iterdir()} if dest.is_dir() else set()
     if not bundle_format.is_bundle(dest):
         return min(names, default=None)
     nodes = {node.name for node in bundle_format.load(dest).nodes}
     return min(
-        names - nodes - {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT},
+        names - nodes - {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT_FILES},
         default=None,
     )
 
 
 def is_ours(archive: Path, name: str) -> bool:
     """Return whether `archive` is that of a bundle called `name`, by its first member."""
-    with suppress(*DAMAGE, tarfile.TarError):
-        with opened(archive, whole=False) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
+    with suppress(*DECOMPRESSION_ERRORS, tarfile.TarError):
+        with open_decompressed(archive, whole=False) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
             first = tar.next()
         return first is not None and first.name == f"{name}/{bundle_format.MANIFEST}"
     return False
@@ -90,7 +90,7 @@ def staging(dest: Path) -> Iterator[Path]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
-def settle(folder: Path, dest: Path) -> None:
+def move_into_place(folder: Path, dest: Path) -> None:
     """Rename `folder` to `dest`.  An existing `dest` takes the place of `folder`, and is removed with the staging directory."""
     try:
         if dest.is_dir():

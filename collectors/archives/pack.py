@@ -16,10 +16,10 @@ from queue import SimpleQueue
 from threading import Event
 from typing import Any, BinaryIO, cast
 
-from collectors.archives.destination import REPORT, cannot_write
+from collectors.archives.destination import REPORT_FILES, cannot_write
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
-from ha_report.files.destination import drafted, new_private
+from ha_report.files.destination import atomic_file, create_private_file
 from ha_report.files.zstandard import zstd
 
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
@@ -41,7 +41,7 @@ def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManag
 def pack(dest: Path, archive: Path) -> None:
     """Write the archive of the bundle `dest`, the manifest first; an incomplete one is removed."""
     try:
-        with _writing(drafted(archive), _BY_SUFFIX.get(archive.suffix)) as tar:
+        with _writing(atomic_file(archive), _BY_SUFFIX.get(archive.suffix)) as tar:
             _add(tar, dest.iterdir(), f"{dest.name}/")
     except OSError as error:
         raise cannot_write(archive, error) from error
@@ -49,7 +49,7 @@ def pack(dest: Path, archive: Path) -> None:
 
 def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
     """Write a new archive of the files in `folder`."""
-    with _writing(new_private(archive), compression) as tar:
+    with _writing(create_private_file(archive), compression) as tar:
         _add(tar, folder.iterdir(), "")
 
 
@@ -89,12 +89,12 @@ class Packing:
     def _pack(self, folder: Path) -> None:
         prefix = f"{self._dest.name}/"
         try:
-            with suppress(_Dropped), _writing(drafted(self._archive), _BY_SUFFIX[self._archive.suffix]) as tar:
-                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT], prefix, self._dropped)
+            with suppress(_Dropped), _writing(atomic_file(self._archive), _BY_SUFFIX[self._archive.suffix]) as tar:
+                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT_FILES], prefix, self._dropped)
                 self._was_read.set()
                 if not self._should_finish.get():
                     raise _Dropped
-                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT], prefix, self._dropped)
+                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT_FILES], prefix, self._dropped)
         finally:
             self._was_read.set()
 

@@ -4,7 +4,7 @@ import io
 from contextlib import suppress
 from pathlib import Path
 
-from ha_report.files.compression import DAMAGE, compression_of, decompressed
+from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
 
 BLOCK = 512  # tar's block size
 HEAD_BYTES = 1 << 20  # enough for is_archive: bzip2 yields nothing before its first block, up to 900 kB
@@ -24,7 +24,7 @@ def is_archive(head: bytes) -> bool:
     if is_zip(head):
         return True
     stream, block = decompressed(io.BytesIO(head)), b""
-    with suppress(*DAMAGE):
+    with suppress(*DECOMPRESSION_ERRORS):
         while len(block) < BLOCK and (more := stream.read1(BLOCK - len(block))):
             block += more
     if b"\0" not in block:  # tar headers are padded with NULs; text has none

@@ -15,14 +15,14 @@ from posixpath import normpath
 from typing import Any, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
-from collectors.archives.tar_source import Stop, TarSource
-from ha_report.files.safe_regex import when_used
+from collectors.archives.tar_source import StopUnpacking, TarSource
+from ha_report.files.safe_regex import lazy_compile
 
-MOST_LINKS = 40  # in a chain of symbolic links, as in Linux
+MAX_LINKS = 40  # in a chain of symbolic links, as in Linux
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
-_UNUSUAL = when_used(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
+_UNUSUAL = lazy_compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
 # OS errors caused by invalid or conflicting member names.
-BY_NAMES = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
+NAME_ERRORS = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip
 
 
@@ -82,7 +82,7 @@ class Unpacking(ABC):
             for archive, member in self.headers():
                 if self.is_wanted(member.name, is_folder=member.isdir()):
                     self.take(archive, member)
-        except (tarfile.TarError, Stop) as error:
+        except (tarfile.TarError, StopUnpacking) as error:
             damage = str(error)
         damage = self.source.defect or damage
         for destination, (name, target) in self.links.items():
@@ -110,7 +110,9 @@ class Unpacking(ABC):
         """Return the damage, and how far the archive was read."""
         if not self.members:
             return f"{damage}; nothing could be read"
-        return f"{damage}; {len(self.members)} files could be read, the last is {_shown([*self.members.values()][-1])}"
+        return (
+            f"{damage}; {len(self.members)} files could be read, the last is {_printable([*self.members.values()][-1])}"
+        )
 
     @abstractmethod
     def headers(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
@@ -136,15 +138,15 @@ class Unpacking(ABC):
             else:
                 self.write(archive, member, destination)
         except Refused as why:
-            self.refused.append(RefusedMember(_shown(member.name), str(why), isinstance(why, BeyondLimit)))
+            self.refused.append(RefusedMember(_printable(member.name), str(why), isinstance(why, BeyondLimit)))
         except OSError as error:
-            if error.errno not in BY_NAMES:
+            if error.errno not in NAME_ERRORS:
                 raise  # a problem of the disk, not of the member
             self.refuse(member.name, error.strerror or str(error))
 
     def refuse(self, name: str, why: str) -> None:
         """Note a member that is not unpacked."""
-        self.refused.append(RefusedMember(_shown(name), why))
+        self.refused.append(RefusedMember(_printable(name), why))
 
     def parts_of(self, name: str) -> tuple[str, ...]:
         """Return the parts of the path `name`; raise Refused if it leads outside or cannot be shown."""
@@ -190,7 +192,7 @@ class Unpacking(ABC):
         original = self.into.joinpath(*self.parts_of(target))
         if original not in self.members:
             self.dangling[normpath(name)] = normpath(target)
-            raise Refused(f"it is a link to {_shown(target)}, which is not an earlier member")
+            raise Refused(f"it is a link to {_printable(target)}, which is not an earlier member")
         os.link(original, destination)
         self.members[destination] = name
 
@@ -240,7 +242,7 @@ class Unpacking(ABC):
             self.dangling[normpath(name)] = normpath(f"{name}/../{target}")
             destination.unlink()
             del self.members[destination]
-            self.refuse(name, f"it is a link to {_shown(target)}, which {why}")
+            self.refuse(name, f"it is a link to {_printable(target)}, which {why}")
 
     def link_problem(self, link: Path) -> str | None:
         """Return why a link's target is unacceptable; None if it is fine.
@@ -249,7 +251,7 @@ class Unpacking(ABC):
         follow a chain of any length.
         """
         root, here = str(self.into), str(link.parent)
-        steps, links = _steps(str(link)), 1
+        steps, links = _target_parts(str(link)), 1
         while steps:
             step = steps.pop()
             if step == "/":
@@ -257,8 +259,8 @@ class Unpacking(ABC):
             here = os.path.dirname(here) if step == ".." else f"{here}/{step}"  # noqa: PTH120 - many times as fast
             if here != root and not here.startswith(f"{root}/"):
                 return "points outside the archive"
-            more = _steps(here)
-            if more and (links := links + 1) > MOST_LINKS:
+            more = _target_parts(here)
+            if more and (links := links + 1) > MAX_LINKS:
                 return "leads nowhere"
             steps += more
             here = os.path.dirname(here) if more else here  # noqa: PTH120
@@ -268,7 +270,7 @@ class Unpacking(ABC):
         return "points to one of its own parent folders" if link.is_relative_to(end) else None
 
 
-def _steps(link: str) -> list[str]:
+def _target_parts(link: str) -> list[str]:
     """Return the parts of a link's target, the last one first; none if `link` is not a link."""
     try:
         target = os.readlink(link)  # noqa: PTH115 - many times as fast
@@ -279,7 +281,7 @@ def _steps(link: str) -> list[str]:
     return [step for step in reversed(target.split("/")) if step not in ("", ".")] or ["."]
 
 
-def _shown(name: str) -> str:
+def _printable(name: str) -> str:
     """Escape and shorten `name` for safe display on a terminal."""
     escaped = "".join(c if c.isprintable() else c.encode("unicode_escape").decode() for c in name[:SHOWN_CHARACTERS])
     return escaped + "…" * (len(name) > SHOWN_CHARACTERS)

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from collectors.archives.recognise import BLOCK, HEAD_BYTES, is_archive
 from ha_report.files.compression import compression_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_FIRST = when_used(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
+_FIRST = lazy_compile(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
 
 
 class ArchiveParts(NamedTuple):
@@ -34,7 +34,7 @@ def parts_of(first: Path) -> ArchiveParts | None:
     paths = [path for name in names if (path := first.with_name(name)).is_file() and not path.is_symlink()]
     if len(paths) < 2 or paths[0] != first or not _continues(first, paths[1]) or not is_archive(_head(paths)):  # noqa: PLR2004
         return None
-    numbers = [int(path.name[len(stem) :]) if match["digits"] else _of_letters(path.name) for path in paths]
+    numbers = [int(path.name[len(stem) :]) if match["digits"] else _letter_suffix_number(path.name) for path in paths]
     whole = sum(number - numbers[0] == index for index, number in enumerate(numbers))
     return ArchiveParts(paths[:whole], paths[whole:])
 
@@ -49,7 +49,7 @@ def join(parts: ArchiveParts, into: Path) -> Path:
     return into
 
 
-def _of_letters(name: str) -> int:
+def _letter_suffix_number(name: str) -> int:
     return (ord(name[-2]) - ord("a")) * 26 + ord(name[-1]) - ord("a")
 
 

@@ -14,24 +14,24 @@ from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacking
-from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, Stop, TarSource
-from ha_report.files.safe_regex import when_used
+from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource
+from ha_report.files.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from typing_extensions import Self
 
-PASSED_PER_MEMBER = 10  # skipped members use no disk, so their limit is this many times higher
+SKIP_LIMIT_FACTOR = 10  # skipped members use no disk, so their limit is this many times higher
 CHUNK_BYTES = 1 << 20
-BEHIND_BYTES = 1 << 16  # checked after the end marker: tar pads to 10 KB, tapes to 64 KB
+TRAILING_BYTES = 1 << 16  # checked after the end marker: tar pads to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
 HEADER_DEFECTS = (ValueError, LookupError, OverflowError, RecursionError)
 _READ_BYTES = 1 << 16
 _LONGEST_EXTENSION = 1 << 13  # longer names and pax records are left to tarfile
 _WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
-_PAX_PATH = when_used(rb"^(\d+) path=(.*)\n", re.MULTILINE)
-_OCTAL = when_used(rb"([0-7]+)[ \0]*")
+_PAX_PATH = lazy_compile(rb"^(\d+) path=(.*)\n", re.MULTILINE)
+_OCTAL = lazy_compile(rb"([0-7]+)[ \0]*")
 
 
 class _Header(tarfile.TarInfo):
@@ -44,7 +44,7 @@ class _Header(tarfile.TarInfo):
         except tarfile.HeaderError as error:
             if len(buf) < BLOCK or not any(buf):
                 raise  # cut off, or the end mark
-            raise Stop("a header is damaged") from error
+            raise StopUnpacking("a header is damaged") from error
 
 
 class TarUnpacking(Unpacking):
@@ -61,36 +61,38 @@ class TarUnpacking(Unpacking):
                         self.check_trailing_data(cast("BinaryIO", tar.fileobj))
                         return
                     if member.size < 0:
-                        raise Stop("a header is damaged")  # tarfile would go back, and take that for the end
+                        raise StopUnpacking("a header is damaged")  # tarfile would go back, and take that for the end
                     if count > self.limits.members:
-                        raise Stop(f"the archive has more than {self.limits.members} members")
+                        raise StopUnpacking(f"the archive has more than {self.limits.members} members")
                     self.source.header_limit = tar.offset + HEADER_BYTES  # the next header is at tar.offset
                     cast("Any", tar).members.clear()  # tarfile keeps all: much memory for a bomb of empty files
                     yield tar, member
                     self.skip_unwanted(tar, stream)
         except HEADER_DEFECTS as error:
-            raise Stop("a header is damaged") from error
+            raise StopUnpacking("a header is damaged") from error
 
     def skip_unwanted(self, tar: tarfile.TarFile, stream: TarStream) -> None:
         """Advance `tar` past unwanted members without fully parsing their headers."""
         if self.wants is None or not tar.pax_headers.keys() <= {"comment"}:  # global ones can change any member
             return
-        while (member := stream.peek_member(tar.offset)) and not self.is_wanted(member.name, is_folder=member.is_folder):
+        while (member := stream.peek_member(tar.offset)) and not self.is_wanted(
+            member.name, is_folder=member.is_folder
+        ):
             tar.offset += member.bytes
             self.source.header_limit = tar.offset + HEADER_BYTES
-            if self.unwanted > self.limits.members * PASSED_PER_MEMBER:
-                raise Stop(f"the archive has more than {self.limits.members * PASSED_PER_MEMBER} members")
+            if self.unwanted > self.limits.members * SKIP_LIMIT_FACTOR:
+                raise StopUnpacking(f"the archive has more than {self.limits.members * SKIP_LIMIT_FACTOR} members")
 
     def check_trailing_data(self, stream: BinaryIO) -> None:
         """Raise Stop if there is more than padding after the end mark."""
         if self.source.defect:
             return
         self.source.header_limit = self.source.position + HEADER_BYTES
-        trailing = stream.read(BEHIND_BYTES)
+        trailing = stream.read(TRAILING_BYTES)
         if self.source.defect == CUT_OFF:
             self.source.defect = None  # nothing can be cut off there
         if any(trailing):
-            raise Stop("the data after its end marker is ignored")
+            raise StopUnpacking("the data after its end marker is ignored")
 
     def contents(self, archive: tarfile.TarFile, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of `member`, the header of which was the last thing read from `archive`."""
@@ -106,10 +108,10 @@ class TarUnpacking(Unpacking):
             yield data
             left -= len(data)
             if not data:
-                raise Stop("unexpected end of data")
+                raise StopUnpacking("unexpected end of data")
 
 
-class Glance(NamedTuple):
+class MemberSummary(NamedTuple):
     """The name and size of a member, which are enough to skip it."""
 
     name: str
@@ -144,13 +146,13 @@ class TarStream:
         self._position += len(data)
         return data
 
-    def peek_member(self, position: int) -> Glance | None:
+    def peek_member(self, position: int) -> MemberSummary | None:
         """Return the member whose headers begin at `position`; None if it is anything but a plain file, directory or link."""
         self.seek(max(position - 1, self._position))  # tarfile reads that byte, to see that the contents are whole
         header, name, length = self._peek(position, BLOCK), None, BLOCK
         kind, size = header[156:157], _size(header)
         if kind in (tarfile.XHDTYPE, tarfile.GNUTYPE_LONGNAME) and size is not None and size <= _LONGEST_EXTENSION:
-            length += _filled(size) + BLOCK
+            length += _padded_size(size) + BLOCK
             headers = self._peek(position, length)
             name = _extended_name(kind, headers[BLOCK : BLOCK + size])
             header = headers[length - BLOCK :] if name is not None else b""
@@ -158,7 +160,7 @@ class TarStream:
         if size is None or not (kind == tarfile.REGTYPE or (kind in _WITHOUT_CONTENTS and not size)):
             return None
         text = (name or _name(header)).decode("utf-8", "surrogateescape")
-        return Glance(text, kind == tarfile.DIRTYPE, length + _filled(size))
+        return MemberSummary(text, kind == tarfile.DIRTYPE, length + _padded_size(size))
 
     def _peek(self, position: int, size: int) -> bytes:
         """Return bytes at or after the current position, without advancing it."""
@@ -202,5 +204,5 @@ def _extended_name(kind: bytes, extension: bytes) -> bytes | None:
     return b"" if path is None else path[2] if int(path[1][:6]) == len(path[0]) else None
 
 
-def _filled(size: int) -> int:
+def _padded_size(size: int) -> int:
     return -(-size // BLOCK) * BLOCK

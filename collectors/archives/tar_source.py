@@ -3,14 +3,14 @@
 from typing import BinaryIO
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.files.compression import DAMAGE, DecompressedStream, decompressed
+from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, decompressed
 from ha_report.files.read_ahead import ReadAhead
 
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 CUT_OFF = "the archive has no end marker, so it is truncated"
 
 
-class Stop(Exception):  # what was read so far is kept
+class StopUnpacking(Exception):  # what was read so far is kept
     """Reading ends early because of damage or a limit; the message gives the reason."""
 
 
@@ -29,20 +29,20 @@ class TarSource:
     def read(self, size: int) -> bytes:
         """Return up to `size` bytes; none at the end, or at a defect."""
         if self.defect:
-            raise Stop(self.defect)  # else tarfile would loop until the position that a crafted size gives
+            raise StopUnpacking(self.defect)  # else tarfile would loop until the position that a crafted size gives
         try:
             # read1 gives what was unpacked before a defect; read would throw it away.
             data = self.stream.read1(size)
-        except DAMAGE as error:
+        except DECOMPRESSION_ERRORS as error:
             self.defect = str(error)
             return b""
         if not data:
             self.defect = CUT_OFF  # tarfile never reads past the end marker
         self.position += len(data)
         if self.position > self.header_limit:
-            raise Stop(f"a header is longer than {HEADER_BYTES} bytes")
+            raise StopUnpacking(f"a header is longer than {HEADER_BYTES} bytes")
         if why := self.excess(0):
-            raise Stop(why)
+            raise StopUnpacking(why)
         return data
 
     def close(self) -> None:

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from collectors.archives.safe_members import Refused, Unpacking
-from collectors.archives.tar_source import Stop, TarSource
+from collectors.archives.tar_source import StopUnpacking, TarSource
 from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
 _CHUNK_BYTES = 1 << 20
@@ -36,7 +36,7 @@ class ZipSource(TarSource):
         """Count unpacked bytes; raise Stop at a limit."""
         self.position += len(data)
         if why := self.excess(0):
-            raise Stop(why)
+            raise StopUnpacking(why)
 
     def packed(self) -> int:
         """Return the size of the file, as its members can be read in any order."""
@@ -63,7 +63,7 @@ class ZipUnpacking(Unpacking):
     def check_count(self, members: int) -> None:
         """Raise Stop if there are too many members."""
         if members > self.limits.members:
-            raise Stop(f"the archive has more than {self.limits.members} members")
+            raise StopUnpacking(f"the archive has more than {self.limits.members} members")
 
     def without_directory(self) -> Iterator[LocalEntry]:
         """Yield the members of a truncated archive from their local headers, then raise StopUnpacking."""
@@ -71,7 +71,7 @@ class ZipUnpacking(Unpacking):
             for count, entry in enumerate(local_entries(self.source.file, self.source.count), start=1):
                 self.check_count(count)
                 yield entry
-        raise Stop(_CUT_OFF)
+        raise StopUnpacking(_CUT_OFF)
 
     def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
         """Write the contents of a member; refuse it if it is encrypted."""
@@ -87,7 +87,7 @@ class ZipUnpacking(Unpacking):
                 yield from file.contents
             except _DEFECTS as error:
                 self.source.defect = _CUT_OFF
-                raise Stop(_CUT_OFF) from error
+                raise StopUnpacking(_CUT_OFF) from error
             return
         try:
             with file.open(entry) as stream:

@@ -23,14 +23,14 @@ recent_lines() {
             recent_seen="$recent_seen$recent_id "
             last_changed "$recent_changed"
             # bash would warn of NUL bytes, which a crash leaves in logs.
-            { recent_found=$(reach "$recent_path" && fitting_lines "$1" "$2" "${4:-last_of}" 2>&4); } </dev/null 4>&2 2>/dev/null
+            { recent_found=$(reach "$recent_path" && selected_lines "$1" "$2" "${4:-last_of}" 2>&4); } </dev/null 4>&2 2>/dev/null
             [ -z "$recent_found" ] || printf '%s\n' "$recent_found" | tac | back_to_window | tac
         done
     }
 }
 
 # Prints $2 lines matching the regex $1 from the log that `reach` resolved, selected by the function $3.
-fitting_lines() {
+selected_lines() {
     if [ "$3" = last_of ] || [ "$recent_size" -lt $(($2 * 60)) ]; then
         opened tail -c $searched_bytes | matching "$1" | tail -n "$2"
         return
@@ -42,9 +42,9 @@ fitting_lines() {
 
 # Filters sudo's lines down to $1.  Monitoring runs the same commands all day, and must not crowd out the others.  So it
 # keeps rare commands, those typed at a terminal, the last run of each command, and the last lines.
-telling_commands() {
-    telling_lines=$(cat -n)
-    [ -n "$telling_lines" ] || return 0
+notable_commands() {
+    notable_lines=$(cat -n)
+    [ -n "$notable_lines" ] || return 0
     if [ "$(numbered_commands | wc -l)" -le "$1" ]; then numbered_commands | cut -f 2-; return; fi
     {
         numbered_commands | without_frequent | tail -n $(($1 / 2))
@@ -54,7 +54,7 @@ telling_commands() {
     } | sort -n -u | cut -f 2-
 }
 
-numbered_commands() { printf '%s\n' "$telling_lines"; }
+numbered_commands() { printf '%s\n' "$notable_lines"; }
 
 # Keeps the lines of commands that ran at most 50 times.  A tab marks the end of a command, since one may be a prefix of
 # another.
@@ -82,7 +82,7 @@ back_to_window() {
 # Prints what package managers did; not their command lines, which can have the password of a proxy.
 package_changes() {
     recent_lines '[0-9] install \|[0-9] upgrade \|[0-9] remove \|[0-9] purge \|^[A-Z][a-zA-Z-]*: \|[A-Z][a-z]*: [^ ]*$\||install|\||remove *|' 3000 \
-        "$(one_a_line /var/log/dpkg.log /var/log/apt/history.log /var/log/dnf.rpm.log /var/log/yum.log /var/log/zypp/history)" |
+        "$(one_per_line /var/log/dpkg.log /var/log/apt/history.log /var/log/dnf.rpm.log /var/log/yum.log /var/log/zypp/history)" |
         while IFS= read -r package_line; do
             case $package_line in
             Commandline:* | End-Date:* | Error:* | *'|command|'* | *'|radd'* | *'|rurl'* | \#*) ;;
@@ -93,7 +93,7 @@ package_changes() {
 
 # Prints the paths of the authentication logs.
 login_logs() {
-    one_a_line /var/log/auth.log /var/log/secure
+    one_per_line /var/log/auth.log /var/log/secure
     lines_with '^[^#]*auth.*/' /etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf | while read -r login_key login_file _; do
         case $login_key in \#* | *auth*.none*) ;; *auth*) case $login_file in /* | -/*) echo "${login_file#-}" ;; esac ;; esac
     done
@@ -105,7 +105,7 @@ sudo_commands() {
     sudo_types=" $(agents_in_use | cut -d ' ' -f 3 | tr '\n' ' ')"
     sudo_names=" $(names_in_cib)"
     sudo_folders="/etc /usr/lib/ocf /var/lib/pacemaker /var/lib/corosync /var/lib/heartbeat $(parameter_paths | sort -u | head -n 200)"
-    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" telling_commands | while IFS= read -r sudo_line; do
+    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" notable_commands | while IFS= read -r sudo_line; do
         sudo_fields=${sudo_line#* : } sudo_fields=${sudo_fields# } sudo_tty=unknown
         case ${sudo_line%% : *} in *' sudo:'* | *' sudo['* | *' sudo-rs'*) ;; *) continue ;; esac
         case $sudo_fields in

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from collectors.node import ssh, stream
-from collectors.node.receive import harmless
+from collectors.node.receive import escape_controls
 
 LOGIN = "the login"
 # What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.
@@ -26,12 +26,12 @@ class Conversation:
 
     access: ssh.Access
     node: str | None  # None: this machine
-    receive: Callable[[stream.Arrival], None]
-    tell_wait: Callable[[str], None] = lambda _: None  # called about once a second with what is pending
+    receive: Callable[[stream.StreamMember], None]
+    on_wait: Callable[[str], None] = lambda _: None  # called about once a second with what is pending
     note_session: Callable[[ssh.Session], None] = lambda _: None  # lets the caller stop the session
     limits: stream.StreamLimits = stream.LIMITS
     greeting: stream.Greeting | None = None  # None: the node has not answered
-    _wire: stream.Wire | None = field(default=None, repr=False)
+    _wire: stream.PipeReader | None = field(default=None, repr=False)
     _waits_for: str = LOGIN
     _last_progress_at: float = 0.0  # when the node last said what it works on
 
@@ -54,7 +54,9 @@ class Conversation:
         if not problem and self.greeting:
             is_silent = "not responding" in errors  # ssh has noticed it first
             problem = self._timeout_message() if is_silent else f"the connection was lost at {_now()}"
-        return harmless(problem or ssh.meaning(errors, status, self.node or "", self.access if self.node else None))
+        return escape_controls(
+            problem or ssh.explain_failure(errors, status, self.node or "", self.access if self.node else None)
+        )
 
     def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
         session = ssh.start(self.access, self.node, is_slow=is_slow)
@@ -65,18 +67,20 @@ class Conversation:
 
     def _listen(self, session: ssh.Session) -> str | None:
         """Receive the stream; return an error message, "" if only the exit status can explain it, or None on success."""
-        self._wire = wire = stream.Wire(session.output, self.limits, lambda since: self._gets_on(session, since))
+        self._wire = wire = stream.PipeReader(
+            session.output, self.limits, lambda since: self._is_progressing(session, since)
+        )
         try:
             self.greeting, begun = stream.greeting(wire, self.access.patience_s)
-            for arrival in stream.arrivals(
+            for arrival in stream.stream_members(
                 stream.Frames(wire, self.greeting.compressor, begun, self.access.patience_s)
             ):
                 self.receive(arrival)
-        except stream.Trickling:
+        except stream.TransferTooSlow:
             return f"it had sent only {wire.received_bytes // 1000} kB after {self.limits.grace_s // 60:.0f} minutes"
         except stream.Stalled:
             return self._timeout_message()
-        except stream.TooMuch as error:
+        except stream.TransferTooLarge as error:
             return str(error)
         except stream.Garbled as error:
             if wire.ended and self.greeting:
@@ -86,20 +90,20 @@ class Conversation:
             return f"what it sent could not be written here: {error.strerror}"
         return None
 
-    def _gets_on(self, session: ssh.Session, last_data: float) -> bool:
+    def _is_progressing(self, session: ssh.Session, last_data: float) -> bool:
         """Return whether the node has reported progress since the last call."""
         activity = session.waits_for()
         if activity:
-            self._waits_for, self._last_progress_at = harmless(activity), time.monotonic()
+            self._waits_for, self._last_progress_at = escape_controls(activity), time.monotonic()
         elif self.greeting and time.monotonic() - max(self._last_progress_at, last_data) >= _SILENT_S:
             self._waits_for = f"a sign of life (at most {self.access.patience_s} s)"
         if time.monotonic() - last_data >= _QUIET_S:
-            self.tell_wait(self._waits_for)
+            self.on_wait(self._waits_for)
         return bool(activity)
 
     def _timeout_message(self) -> str:
         if self.greeting is None:
-            return ssh.no_answer(self.access, self.node)
+            return ssh.no_answer_message(self.access, self.node)
         return f"it was given up at {_now()}, after {self.access.patience_s} s without progress (see --ssh-timeout)"
 
 

@@ -28,21 +28,21 @@ failed_output() {
 # ignored: it is probably part of a URL.
 paths_of_failures() {
     failed_output | latest_paths
-    troubles_of_services | latest_paths
-    last_words_of_units | latest_paths
+    errors_of_services | latest_paths
+    last_errors_of_units | latest_paths
     # While it was healthy, a service may have logged its working directories.
     [ ! -s "$work/service_logs.txt" ] || latest_paths <"$work/service_logs.txt" | while IFS= read -r used_path; do
         printf '?%s\n' "${used_path%/*}"
     done
     # "./NAME" is in the directory in which the service works, which a parameter may name.
-    { failed_output; troubles_of_services; } | tr -cs 'A-Za-z0-9._+/-' '\n' | matching '^\./[A-Za-z0-9_]' | sort -u | head -n 10 |
+    { failed_output; errors_of_services; } | tr -cs 'A-Za-z0-9._+/-' '\n' | matching '^\./[A-Za-z0-9_]' | sort -u | head -n 10 |
         while IFS= read -r relative_name; do
             parameter_paths | while IFS= read -r relative_to; do printf '?%s\n' "${relative_to%/}${relative_name#.}"; done
         done
 }
 
 # Prints the last errors and stack frames in the journals of the failed units.
-last_words_of_units() {
+last_errors_of_units() {
     [ -d /run/systemd/system ] || return 0
     note_failed_services
     printf '%s\n' "${services-}" | head -n 200 | while read -r last_kind last_class last_type; do
@@ -52,7 +52,7 @@ last_words_of_units() {
     done
 }
 
-troubles_of_services() {
+errors_of_services() {
     [ ! -s "$work/service_logs.txt" ] ||
         matching '[Ee]rror\|ERROR\|FATAL\|PANIC\|[Ff]atal\|emerg\|crit\|ALERT\|[Ff]ail\|[Cc]an.\?.\?.t \|ould not\|nable to\|denied\|No such\|not found\|[Bb]ad \|nvalid' \
             <"$work/service_logs.txt" | tail -n 300

@@ -28,9 +28,9 @@ try_fence_device() {
         add_fence_parameter "${trial_line%% *}" "${trial_line#* }"
     done
     add_plug
-    trial_said=$(run_fence_agent 2>&1)
+    trial_output=$(run_fence_agent 2>&1)
     trial_rc=$?
-    printf '%s\nexit %s\n' "$(without_secrets "$trial_said")" "$trial_rc"
+    printf '%s\nexit %s\n' "$(without_secrets "$trial_output")" "$trial_rc"
 }
 
 refuse_trial() { printf 'refused %s %s\n' "$1" "${2-}"; exit 0; }

@@ -53,10 +53,10 @@ older_journal() {
 send_piece() {
     journal_wanted=$(((($1 < journal_left ? $1 : journal_left) + journal_block - 1) / journal_block))
     bounded 60 journal.log read_piece >"$box/out/journal.log" 2>/dev/null
-    journal_came=$(wc -c <"$box/out/journal.log")
-    journal_left=$((journal_left - journal_came))
+    journal_received=$(wc -c <"$box/out/journal.log")
+    journal_left=$((journal_left - journal_received))
     send_from_box rev/journal.log
-    if [ "$rc" = 0 ] && [ "$journal_came" -lt $((journal_wanted * journal_block)) ]; then
+    if [ "$rc" = 0 ] && [ "$journal_received" -lt $((journal_wanted * journal_block)) ]; then
         wait "$journal_pid"
         rc=$?
     elif [ "$rc" = 0 ] && [ $journal_left -gt 0 ]; then

@@ -18,7 +18,7 @@ log_paths() {
     log_settings /etc/corosync/corosync.conf /etc/ais/openais.conf /etc/ha.d/ha.cf /etc/logd.cf \
         /etc/ha.d/logd.cf /etc/sysconfig/pacemaker /etc/default/pacemaker
     syslog_files /etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf
-    one_a_line /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log \
+    one_per_line /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log \
         /var/log/corosync/corosync.log /var/log/corosync.log /var/log/ha-log /var/log/ha-log.txt /var/log/ha-debug \
         /var/log/messages /var/log/syslog /var/log/daemon.log /var/log/sbd.log /var/log/pcsd/pcsd.log \
         /var/log/crmsh/crmsh.log /var/log/ha-cluster-bootstrap.log /var/log/booth.log /var/log/cluster/*.log /var/log/pacemaker/*.log \
@@ -31,7 +31,7 @@ is_one_line() {
 '*) leave_out "$1" 'its name has a line break' ;; esac
 }
 
-one_a_line() {
+one_per_line() {
     for line_path; do
         ! is_one_line "$line_path" || printf '%s\n' "$line_path"
     done

@@ -176,7 +176,7 @@ jobs_that_ran() {
         set +f
     fi
     if [ -r /var/log/cron ] || [ -r /var/log/cron.log ]; then
-        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $most_jobs "$(one_a_line /var/log/cron /var/log/cron.log)" |
+        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $most_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" |
             without_arguments
     else
         set -- SYSLOG_IDENTIFIER=CRON SYSLOG_IDENTIFIER=CROND SYSLOG_IDENTIFIER=anacron ${1:++} "$@"

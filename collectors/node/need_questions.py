@@ -10,14 +10,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.files.needed_paths import PATH_KINDS, is_system_library, with_parents
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_ROW = when_used(
+_ROW = lazy_compile(
     r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])"
 )
-_VERSIONED = when_used(r"\d\.\d+\.(?:so|jar)$")
-_MOST_BYTES = 4 << 20  # read from one node's needs.txt
-_MOST_PATHS, _MOST_NAMES = 5000, 60
+_VERSIONED = lazy_compile(r"\d\.\d+\.(?:so|jar)$")
+_MAX_BYTES = 4 << 20  # read from one node's needs.txt
+_MAX_PATHS, _MAX_NAMES = 5000, 60
 
 RecordedNeeds = dict[str, dict[str, set[str]]]  # the first word of each row, by resource and kind
 
@@ -27,7 +27,7 @@ def recorded_needs(blocks: Iterable[bytes]) -> RecordedNeeds:
     text = b""
     for block in blocks:
         text += block
-        if len(text) > _MOST_BYTES:
+        if len(text) > _MAX_BYTES:
             break
     needs: RecordedNeeds = defaultdict(lambda: defaultdict(set))
     for kind, resource, word in _ROW.findall(text.decode(errors="replace")):
@@ -43,10 +43,10 @@ def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
     hosts = [host for host in _words(services, "host", "binds") if host[0].isalpha()]
     arguments = {
         "test_paths": paths,
-        "test_libraries": [posixpath.basename(path) for path in code[:_MOST_PATHS]],
+        "test_libraries": [posixpath.basename(path) for path in code[:_MAX_PATHS]],
         "test_releases": [path for path in paths if _VERSIONED.search(path)],
         "test_boot": [path for path in paths if path.startswith("/run/")],
-        "test_hosts": hosts[:_MOST_NAMES],
+        "test_hosts": hosts[:_MAX_NAMES],
     }
     calls = [shlex.join([function, *words]) for function, words in arguments.items() if words]
     return [*calls, *_account_calls(node, needs)]
@@ -59,7 +59,7 @@ def _account_calls(node: str, needs: Mapping[str, RecordedNeeds]) -> Iterator[st
             for account in _words([service], "user", "account"):
                 resources[account].add(resource)
     resources.pop("root", None)
-    for account, names in sorted(resources.items())[:_MOST_NAMES]:
+    for account, names in sorted(resources.items())[:_MAX_NAMES]:
         groups = _words([needs[node].get(name, {}) for name in names], "group")
         paths = _paths([recorded.get(name, {}) for recorded in needs.values() for name in names])
         tested = (path for path in paths if not is_system_library(path))
@@ -72,4 +72,4 @@ def _words(services: Iterable[Mapping[str, set[str]]], *kinds: str) -> list[str]
 
 def _paths(services: Iterable[Mapping[str, set[str]]]) -> list[str]:
     named = (word for word in _words(services, *PATH_KINDS) if word.startswith("/"))
-    return sorted({part for path in named for part in with_parents(path)})[:_MOST_PATHS]
+    return sorted({part for path in named for part in with_parents(path)})[:_MAX_PATHS]

@@ -232,13 +232,13 @@ $parent
 # Prints the status line of the path $1, and succeeds if it exists; with $2, a missing path prints nothing.
 status_of() {
     # shellcheck disable=SC2030  # nothing is noted as left out: the line says that it is unknown
-    status_said=$(work='' && reach "$1" && status_of_leaf "$1" 2>&1)
-    case $status_said in
-    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_said" "$1"; return ;;
-    *': No such file or directory' | *': Not a directory') status_said=missing ;;
-    *) status_said=unknown ;;
+    status_output=$(work='' && reach "$1" && status_of_leaf "$1" 2>&1)
+    case $status_output in
+    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_output" "$1"; return ;;
+    *': No such file or directory' | *': Not a directory') status_output=missing ;;
+    *) status_output=unknown ;;
     esac
-    [ -n "$2" ] || printf '%s\t%s\n' "$status_said" "$1"
+    [ -n "$2" ] || printf '%s\t%s\n' "$status_output" "$1"
     return 1
 }
 

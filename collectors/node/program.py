@@ -69,18 +69,20 @@ def program(window: CollectionScope, only: Collection[str] | None = None, key: s
     "logs" and the name of any log stand for all logs, and "NAME/" for a directory.  What is named is collected even
     from a slow node.  Files get checksums only with a `key`.
     """
-    phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
+    phases = {name: _selected_items(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
     if window.wait_s:
-        phases = {"wait": (waiting(window.wait_s),), **phases}
+        phases = {"wait": (wait_item(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
     logs = only is None or any(name not in (*collected_items.ITEMS, "wait.txt") and "/" not in name for name in only)
     flow = _flow(phases, folders, logs=logs)
     if window.is_open and "phase status" in flow:
         flow.insert(flow.index("phase status") + 1, "end_window_now")
-    return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
+    return assemble_program(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 
-def for_paths(window: CollectionScope, paths: Collection[str], key: str, need_tests: Collection[str] = ()) -> str:
+def follow_up_program(
+    window: CollectionScope, paths: Collection[str], key: str, need_tests: Collection[str] = ()
+) -> str:
     """Return the program that looks at paths which other nodes have named, and runs the commands `need_tests`."""
     listed = shlex.quote("\n".join(paths))
     rows = [collected_items.PATHS_OF_OTHERS] if paths else []
@@ -88,15 +90,15 @@ def for_paths(window: CollectionScope, paths: Collection[str], key: str, need_te
         calls = "\n".join(["note_mounts", *need_tests, "echo end - tests"])
         command = f"{{ {calls}; }} 2>/dev/null | as_need_lines"
         rows.append(collected_items.ITEMS[collected_items.SERVICE_NEEDS]._replace(command=command))
-    return assembled(window, {"paths": tuple(rows)}, [f"paths_of_others={listed}", "phase paths"], key)
+    return assemble_program(window, {"paths": tuple(rows)}, [f"paths_of_others={listed}", "phase paths"], key)
 
 
-def discovery() -> str:
+def discovery_program() -> str:
     """Return the program that finds out which nodes the cluster has."""
-    return assembled(CollectionScope(0, 0, 0), {"discovery": collected_items.DISCOVERY}, ["phase discovery"])
+    return assemble_program(CollectionScope(0, 0, 0), {"discovery": collected_items.DISCOVERY}, ["phase discovery"])
 
 
-def waiting(seconds: int) -> Item:
+def wait_item(seconds: int) -> Item:
     """Return the item that lets a running transition finish: with crm_resource --wait, or by asking the DC for its state."""
     return Item(
         "wait.txt",
@@ -107,7 +109,7 @@ def waiting(seconds: int) -> Item:
     )
 
 
-def _chosen(rows: tuple[Item, ...], quick: bool, only: Collection[str] | None) -> tuple[Item, ...]:
+def _selected_items(rows: tuple[Item, ...], quick: bool, only: Collection[str] | None) -> tuple[Item, ...]:
     return tuple(row for row in rows if not (quick and row.slow) and (only is None or row.file in only))
 
 
@@ -131,11 +133,13 @@ def _folders(folders: list[Folder]) -> str:
     return "{ " + " ".join(calls) + " send_folder_status; } | compress"
 
 
-def assembled(window: CollectionScope, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
+def assemble_program(
+    window: CollectionScope, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = ""
+) -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
-    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
-    parts += [_text("fence_trial.sh")] if "trial" in phases else []
+    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_script_text, SCRIPTS)]
+    parts += [_script_text("fence_trial.sh")] if "trial" in phases else []
     number = 0
     for name, rows in phases.items():
         if name == "journal":
@@ -161,13 +165,13 @@ def _settings(window: CollectionScope, key: str) -> str:
         f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
         f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
         f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
-        f"sudo_with_arguments={shlex.quote(' '.join(sudo_arguments.WITH_ARGUMENTS))}",
-        f"sudo_on_files={shlex.quote(' '.join(sudo_arguments.ON_FILES))}",
+        f"sudo_with_arguments={shlex.quote(' '.join(sudo_arguments.PROGRAMS_WITH_SAFE_ARGUMENTS))}",
+        f"sudo_on_files={shlex.quote(' '.join(sudo_arguments.FILE_UTILITIES))}",
     )
     return "\n".join(lines)
 
 
 @cache
-def _text(name: str) -> str:
+def _script_text(name: str) -> str:
     """Return the text of a .sh file without its lines of comment."""
     return re.sub(r"(?m)^ *#(?! shellcheck ).*\n", "", (HERE / name).read_text("utf-8")).strip()

@@ -22,7 +22,7 @@ STATUS_WORDS = (
 )  # node.sh sends these in place of an exit status
 COMMANDS = {item.file: item.command for item in collected_items.ITEMS.values()}
 # Always collected: it names passwords that may also be in other files.
-TELLS_SECRETS = "cib.xml"
+SECRETS_SOURCE = "cib.xml"
 LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item
 # A program that gave up waiting by itself, as systemctl does after 25 s.
 _GAVE_UP = re.compile(r"Connection timed out|[Mm]ethod call timed out")
@@ -31,7 +31,7 @@ _LONGEST_ENTRY = 4 << 20
 _ENTRY_BEGINS = re.compile(rb"(?<=\n)(?=[^ ])")  # journalctl indents the further lines of an entry
 
 
-class Pieces:
+class LogPieces:
     """The pieces in which a node sends a log, from its end backwards.
 
     Even if the transfer breaks off, the received pieces form a contiguous tail of the log.  They are not masked yet,
@@ -85,16 +85,16 @@ class NodeReceiver:
     files: dict[str, compressed_files.ReceivedFile] = field(default_factory=dict)
     errors: dict[str, str] = field(default_factory=dict)
     status: dict[str, tuple[str, float | None, str]] = field(default_factory=dict)  # exit status or word, seconds, path
-    pieces: dict[str, Pieces] = field(default_factory=dict)  # of the logs that are not complete yet
+    pieces: dict[str, LogPieces] = field(default_factory=dict)  # of the logs that are not complete yet
     logs_received: bool = False
 
-    def receive(self, arrival: stream.Arrival) -> None:
+    def receive(self, arrival: stream.StreamMember) -> None:
         """Keep a file, an error text or status lines; a second file of the same name is ignored."""
         if arrival.kind == "out":
             if not self.conflicts(arrival.name):
                 self.hold(arrival.name, arrival.read, arrival.mtime)
         elif arrival.kind in (stream.OLDER, stream.REVERSED):
-            self.pieces.setdefault(arrival.name, Pieces(self.store, arrival.kind, arrival.mtime)).add(arrival.read)
+            self.pieces.setdefault(arrival.name, LogPieces(self.store, arrival.kind, arrival.mtime)).add(arrival.read)
         elif arrival.kind == "err":
             self.errors[arrival.name] = arrival.text()
         else:
@@ -138,9 +138,9 @@ class NodeReceiver:
 
     def write_files(self, only: Collection[str] | None) -> None:
         """Write the files into the directory, now that all secrets are known; `only` names the items that were wanted."""
-        if only is not None and TELLS_SECRETS not in only:
-            self.files.pop(TELLS_SECRETS, None)
-            self.status.pop(TELLS_SECRETS, None)
+        if only is not None and SECRETS_SOURCE not in only:
+            self.files.pop(SECRETS_SOURCE, None)
+            self.status.pop(SECRETS_SOURCE, None)
         for name, file in self.files.items():
             compressed_files.write_masked(self.redactor, file, self.folder / name)
         if self.redactor:
@@ -150,7 +150,7 @@ class NodeReceiver:
     def left_out(self) -> list[dict[str, str]]:
         """Return the paths that the node did not read, each with the reason."""
         lines = (line.partition("\t") for line in self.errors.get(LEFT_OUT, "").split("\n"))
-        return [{"path": harmless(path), "why": harmless(why)} for path, _, why in lines if why]
+        return [{"path": escape_controls(path), "why": escape_controls(why)} for path, _, why in lines if why]
 
     def records(self, expected: Mapping[str, str], *, written: bool) -> list[ItemRecord]:
         """Return a record for each item, including `expected` ones that never arrived; empty files are removed."""
@@ -188,7 +188,7 @@ class NodeReceiver:
         self.measure(record, inside, written=written)
         record.status = _status_word(status, record.bytes)
         problems = [self.files[file_name].problem for file_name in inside]
-        errors = harmless(self.errors.get(name, "").strip())
+        errors = escape_controls(self.errors.get(name, "").strip())
         if not record.bytes and _GAVE_UP.search(errors):
             record.status = bundle_format.TIMED_OUT
         record.problem = "; ".join(filter(None, [*problems, errors]))[:ERROR_CHARACTERS] or None
@@ -208,7 +208,7 @@ class NodeReceiver:
         record.redacted = dict(sum((self.files[name].redacted for name in names), Counter[str]()))
 
 
-def harmless(text: str) -> str:
+def escape_controls(text: str) -> str:
     """Return a node's text with control characters escaped, so that it can be shown on a terminal."""
     return "".join(
         character if character.isprintable() or character in "\n\t" else character.encode("unicode_escape").decode()

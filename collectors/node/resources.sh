@@ -199,9 +199,9 @@ account_names() {
 accounts() {
     account_names | sort -u | head -n 40 | while read -r account_wanted; do
         case $account_wanted in '' | -* | *[!A-Za-z0-9._@-]*) continue ;; esac
-        account_said=$(id "$account_wanted" 2>&1)
-        case $account_said in
-        uid=*) printf '%s\t%s\n' "$account_wanted" "$account_said" ;;
+        account_output=$(id "$account_wanted" 2>&1)
+        case $account_output in
+        uid=*) printf '%s\t%s\n' "$account_wanted" "$account_output" ;;
         *[Nn]'o such user'* | *'unknown user'*) printf '%s\tmissing\n' "$account_wanted" ;;
         esac
     done

@@ -12,7 +12,7 @@ most_data_folders=10
 failed_resources() {
     {
         the_cib | matching 'fail-count-\|_last_failure_0'
-        recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(one_a_line /var/log/pacemaker/pacemaker.log \
+        recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(one_per_line /var/log/pacemaker/pacemaker.log \
             /var/log/pacemaker.log /var/log/cluster/corosync.log /var/log/ha-log)"
     } | while IFS= read -r failed_line; do
         case $failed_line in

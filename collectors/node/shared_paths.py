@@ -7,11 +7,11 @@ the other nodes.
 import re
 from collections.abc import Iterable, Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_LINE = when_used(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
-_MOST_BYTES = 1 << 20  # read from one node's paths.txt
-_MOST_PATHS = 400  # per follow-up request
+_LINE = lazy_compile(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
+_MAX_BYTES = 1 << 20  # read from one node's paths.txt
+_MAX_PATHS = 400  # per follow-up request
 
 
 def paths_in(blocks: Iterable[bytes]) -> list[str]:
@@ -19,14 +19,14 @@ def paths_in(blocks: Iterable[bytes]) -> list[str]:
     text = b""
     for block in blocks:
         text += block
-        if len(text) > _MOST_BYTES:
+        if len(text) > _MAX_BYTES:
             break
     return [path.decode(errors="surrogateescape") for path in _LINE.findall(text) if b"******" not in path]
 
 
-def lacking(known: Mapping[str, list[str]]) -> dict[str, list[str]]:
+def unexamined_paths(known: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return the paths that each node has yet to look at, for the nodes that have any."""
     all_paths = dict.fromkeys(path for paths in known.values() for path in paths)
     examined = {node: set(paths) for node, paths in known.items()}
-    others = {node: [path for path in all_paths if path not in examined[node]][:_MOST_PATHS] for node in known}
+    others = {node: [path for path in all_paths if path not in examined[node]][:_MAX_PATHS] for node in known}
     return {node: paths for node, paths in others.items() if paths}

@@ -17,15 +17,15 @@ from typing import IO, cast
 
 from ha_report.errors import UserError
 from ha_report.files.destination import NoScratch
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 # Rejects names that ssh could take for an option, or that a shell could interpret.
-NODE_NAME = when_used(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
+NODE_NAME = lazy_compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
 # Answers password prompts only; the user must accept host keys personally.
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
 PATIENCE = 15  # the idle timeout, in multiples of the connect timeout
-WAITS = when_used(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
+WAITS = lazy_compile(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
 
 
 @dataclass(frozen=True)
@@ -144,7 +144,7 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
     """Start a session on `node`, or locally if it is None; `is_slow` extends the connect timeout.  Raises UserError."""
     if node:
         argv, remedy = (
-            remote(access, check_name(node), is_slow=is_slow),
+            ssh_argv(access, check_name(node), is_slow=is_slow),
             "Install ssh, or name yours with --ssh-command.",
         )
     else:
@@ -161,7 +161,7 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
         raise UserError(f"{argv[0]} could not be run: {error.strerror}.\n{remedy}") from error
 
 
-def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
+def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     """Return the ssh command line for `node`; the user's options come first, since ssh uses the first value it gets."""
     argv = [*shlex.split(access.command), *access.chosen_options]
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={'no' if access.asks_password else 'yes'}"]
@@ -173,7 +173,7 @@ def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     return [*argv, "--", node, f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"]
 
 
-def with_password(password: str, folder: str) -> dict[str, str]:
+def askpass_environment(password: str, folder: str) -> dict[str, str]:
     """Write an askpass script to `folder`; return the environment that makes ssh get `password` from it."""
     script = os.path.join(folder, "askpass")  # noqa: PTH118 - a string for the environment
     with os.fdopen(os.open(script, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o700), "w") as file:
@@ -187,7 +187,7 @@ def with_password(password: str, folder: str) -> dict[str, str]:
 
 # Errors of ssh and sudo, each with its explanation and remedy; the first match wins.  {ssh} and {options} include the
 # user's options.
-MEANINGS = (
+KNOWN_ERRORS = (
     (r"REMOTE HOST IDENTIFICATION HAS CHANGED", "its host key has changed",
      "make sure that it is the same machine, then: {keygen}"),
     (r"Host key verification failed", "its host key is unknown", "connect once by hand and compare the key: {ssh}"),
@@ -206,18 +206,18 @@ MEANINGS = (
 )  # fmt: skip
 
 
-def by_hand(access: Access, node: str) -> str:
+def login_command(access: Access, node: str) -> str:
     """Return the command line by which the user can log in to a node."""
     return shlex.join([*shlex.split(access.command), *access.chosen_options, node])
 
 
-def no_answer(access: Access, node: str | None) -> str:
+def no_answer_message(access: Access, node: str | None) -> str:
     """Return the message for a node, or this machine, on which the program did not start in time."""
     message = f"it did not answer within {access.patience_s} s; if it is only slow, raise --ssh-timeout"
-    return f"{message}; is it up? try: {by_hand(access, node)}" if node else message
+    return f"{message}; is it up? try: {login_command(access, node)}" if node else message
 
 
-def meaning(errors: str, status: int, node: str, access: Access | None = None) -> str:
+def explain_failure(errors: str, status: int, node: str, access: Access | None = None) -> str:
     """Explain why a session failed and what to do; `access` is None for a local session."""
     if access and access.asks_password and "Permission denied" in errors:
         return "the password was refused; try again, or name another user with -u"
@@ -225,12 +225,12 @@ def meaning(errors: str, status: int, node: str, access: Access | None = None) -
     # ssh prints this command with the file that it used.
     keygen = re.search(r"ssh-keygen -f .* -R .*", errors)
     commands = {
-        "ssh": by_hand(login, node),
+        "ssh": login_command(login, node),
         "options": _copy_options(login, node),
         "keygen": keygen[0].strip() if keygen else f"ssh-keygen -R {node}",
         "root": "log in as root with -u root" if access else "run ha-report as root",
     }
-    for pattern, what, remedy in MEANINGS:
+    for pattern, what, remedy in KNOWN_ERRORS:
         if re.search(pattern, errors):
             return f"{what}; {remedy.format(**commands)}"
     last = next((line.strip() for line in reversed(errors.splitlines()) if line.strip()), "")

@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import IO, Any, NamedTuple, cast
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.zstandard import zstd
 
 FIRST_LINE = re.compile(
@@ -28,8 +28,8 @@ PLAIN_BYTES = 1 << 20  # output per read; a small piece of a bomb could expand t
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 OLDER, REVERSED = "old", "rev"  # pieces of a log; see node.sh
 KINDS = ("out", "err", "status", OLDER, REVERSED)
-PLAIN_NAME = when_used(r"[A-Za-z0-9._@+=:,~-]+")
-DAMAGE = (
+PLAIN_NAME = lazy_compile(r"[A-Za-z0-9._@+=:,~-]+")
+STREAM_ERRORS = (
     tarfile.TarError,
     zlib.error,
     lzma.LZMAError,
@@ -46,7 +46,7 @@ class Stalled(Exception):
     """The node sent nothing for too long."""
 
 
-class Trickling(Stalled):
+class TransferTooSlow(Stalled):
     """The node still sends, but would never finish."""
 
 
@@ -54,7 +54,7 @@ class Garbled(Exception):
     """The stream is damaged, or not from node.sh."""
 
 
-class TooMuch(Exception):
+class TransferTooLarge(Exception):
     """The node sent more than the limits allow."""
 
 
@@ -101,7 +101,7 @@ class Greeting(NamedTuple):
     user_id: int | None  # the uid that collects on the node; 0 is root
 
 
-class Arrival(NamedTuple):
+class StreamMember(NamedTuple):
     """A member of the stream: a file or a piece of one, status lines, or the standard error of a command."""
 
     kind: str  # one of KINDS
@@ -114,7 +114,7 @@ class Arrival(NamedTuple):
         return self.read(CHUNK_BYTES).decode("utf-8", "replace")
 
 
-class Wire:
+class PipeReader:
     """Reads available data from a pipe, with timeouts, and counts the bytes.
 
     While nothing arrives, `is_progressing` is called once a second with the time of the last data; returning true
@@ -122,9 +122,9 @@ class Wire:
     """
 
     def __init__(
-        self, descriptor: int, limits: StreamLimits = LIMITS, gets_on: Callable[[float], bool] = lambda _: False
+        self, descriptor: int, limits: StreamLimits = LIMITS, is_progressing: Callable[[float], bool] = lambda _: False
     ) -> None:
-        self.gets_on = gets_on
+        self.is_progressing = is_progressing
         self.descriptor = descriptor
         self.limits = limits
         self.received_bytes = 0
@@ -138,10 +138,10 @@ class Wire:
             ready, _, _ = select.select([self.descriptor], [], [], min(1.0, patience_s))
             now = time.monotonic()
             if (now - self.begin - self.limits.grace_s) * self.limits.slowest_bytes_s > self.received_bytes:
-                raise Trickling
+                raise TransferTooSlow
             if ready:
                 break
-            if self.gets_on(last_data):
+            if self.is_progressing(last_data):
                 last_progress = now
             elif now - last_progress >= patience_s:
                 raise Stalled
@@ -154,7 +154,7 @@ class Wire:
 class Frames:
     """The tar inside the compressed frames."""
 
-    def __init__(self, wire: Wire, compressor: str, begun: bytes, patience_s: float) -> None:
+    def __init__(self, wire: PipeReader, compressor: str, begun: bytes, patience_s: float) -> None:
         self.wire = wire
         self.patience_s = patience_s
         self.new_decoder = DECODERS.get(compressor)
@@ -175,7 +175,7 @@ class Frames:
             self.plain = io.BytesIO(self._decompressed(data))
         self.position += len(chunk)
         if self.position > self.wire.limits.plain_bytes:
-            raise TooMuch(f"it sent more than {self.wire.limits.plain_bytes >> 20} MB, see --node-limit")
+            raise TransferTooLarge(f"it sent more than {self.wire.limits.plain_bytes >> 20} MB, see --node-limit")
         if self.position > self.header_limit:
             raise Garbled(f"a header is longer than {HEADER_BYTES} bytes")
         return chunk
@@ -190,7 +190,7 @@ class Frames:
         return plain
 
 
-def greeting(wire: Wire, patience_s: float) -> tuple[Greeting, bytes]:
+def greeting(wire: PipeReader, patience_s: float) -> tuple[Greeting, bytes]:
     """Return the first line, and the bytes received after it; raises Garbled if there is no such line."""
     data = b""
     while not (found := FIRST_LINE.search(data)):
@@ -207,29 +207,29 @@ def greeting(wire: Wire, patience_s: float) -> tuple[Greeting, bytes]:
     ), data[found.end() :]
 
 
-def arrivals(frames: Frames) -> Iterator[Arrival]:
+def stream_members(frames: Frames) -> Iterator[StreamMember]:
     """Yield the ordinary files of the stream that have plain names.  Read each before asking for the next."""
     with _damage_as_garbled(), tarfile.open(fileobj=cast("IO[bytes]", frames), mode="r|", ignore_zeros=True) as tar:
         for count, member in enumerate(iter(tar.next, None), start=1):
             cast("Any", tar).members.clear()  # tarfile keeps all: much memory for many small ones
             frames.header_limit = tar.offset + HEADER_BYTES
             if count > frames.wire.limits.members:
-                raise TooMuch(f"it sent more than {frames.wire.limits.members} files")
+                raise TransferTooLarge(f"it sent more than {frames.wire.limits.members} files")
             kind, _, name = member.name.partition("/")
             content = tar.extractfile(member) if member.isreg() and not member.issparse() else None
-            if content is not None and kind in KINDS and is_plain(name):
-                yield Arrival(kind, name, _damage_as_garbled()(content.read), member.mtime)
+            if content is not None and kind in KINDS and is_safe_path(name):
+                yield StreamMember(kind, name, _damage_as_garbled()(content.read), member.mtime)
 
 
 @contextmanager
 def _damage_as_garbled() -> Iterator[None]:
     try:
         yield
-    except DAMAGE as error:
+    except STREAM_ERRORS as error:
         raise Garbled(str(error)) from error
 
 
-def is_plain(name: str) -> bool:
+def is_safe_path(name: str) -> bool:
     """Return whether `name` is a safe relative path, without special characters or ".."."""
     parts = name.split("/")
     return len(parts) <= 6 and all(PLAIN_NAME.fullmatch(part) and part not in (".", "..") for part in parts)  # noqa: PLR2004 - as deep as trace_ra goes, and more

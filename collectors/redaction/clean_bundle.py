@@ -19,19 +19,19 @@ from collectors.archives.unpack import unpack
 from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from collectors.redaction.pseudonyms import LOOKED_AT, Pseudonyms
+from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
 from ha_report.files import bundle_format
-from ha_report.files.compression import DAMAGE, compression_of, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, open_decompressed
 from ha_report.files.destination import write_private
 
 RECORD = "redaction.json"
 SCHEMA = "ha-report-redaction/1"
 HEAD = 16  # bytes needed to detect compression and archives
 UNREADABLE = "it could not be read"
-DEEPEST = 2  # archives inside one another
-CLOSED = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm
+MAX_NESTING_DEPTH = 2  # archives inside one another
+UNSUPPORTED_ARCHIVES = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm
 
 
 @dataclass
@@ -73,7 +73,7 @@ class Cleaning:
     @property
     def not_copied(self) -> tuple[str, ...]:
         """The top-level files that are not copied: reports and generated records."""
-        return (*destination.REPORT, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
+        return (*destination.REPORT_FILES, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
 
     def write_manifest(self, source: Path, into: Path) -> None:
         """Write the manifest of a bundle of ha-report: the sizes and hashes of its files now, and what was masked."""
@@ -107,7 +107,7 @@ class Cleaning:
                 continue
             archive = False
             with self.reading(path, file):
-                archive = not _head(path).startswith(CLOSED) and is_archive_file(path)
+                archive = not _head(path).startswith(UNSUPPORTED_ARCHIVES) and is_archive_file(path)
             if archive:
                 self.learn_archive(path, file, depth)
             elif path not in self._unreadable:
@@ -119,7 +119,7 @@ class Cleaning:
         """Leave out a file that the disk fails to read, as its secrets are unknown; a damaged one is read up to the damage."""
         try:
             yield
-        except DAMAGE as error:
+        except DECOMPRESSION_ERRORS as error:
             if isinstance(error, OSError) and error.errno:
                 self.left_out[file] = unreadable(error)
                 self._unreadable.add(path)
@@ -132,7 +132,7 @@ class Cleaning:
     def learn_secrets(self, path: Path, file: str) -> None:
         """Read a file that is not an archive for secrets."""
         counts: Counter[str] = Counter()
-        with self.reading(path, file), opened(path) as plain:
+        with self.reading(path, file), open_decompressed(path) as plain:
             deque(self.redactor.mask_found(file, plain.read, counts), maxlen=0)
             if not counts:
                 self._without_secrets.add(path)
@@ -140,8 +140,8 @@ class Cleaning:
     def learn_names(self, path: Path, file: str) -> None:
         """Read a file for hosts, users and networks, if they get pseudonyms."""
         if self.pseudonyms:
-            with self.reading(path, file), opened(path) as plain:
-                text = plain.read(LOOKED_AT)
+            with self.reading(path, file), open_decompressed(path) as plain:
+                text = plain.read(SCANNED_BYTES)
                 self.pseudonyms.learn(file, text)
                 sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
                 while text:
@@ -153,8 +153,8 @@ class Cleaning:
 
     def learn_archive(self, path: Path, file: str, depth: int) -> None:
         """Unpack an archive that is in the bundle, and search its files."""
-        if depth >= DEEPEST:
-            self.left_out[file] = f"an archive inside {DEEPEST} others"
+        if depth >= MAX_NESTING_DEPTH:
+            self.left_out[file] = f"an archive inside {MAX_NESTING_DEPTH} others"
             self._unreadable.add(path)
             return
         into = Path(tempfile.mkdtemp(dir=self.scratch))
@@ -177,7 +177,7 @@ class Cleaning:
         for path, name in files_of(source):
             file, target = prefix + name, into / self.renamed(name)
             if not prefix and name in self.not_copied:
-                if name in destination.REPORT:
+                if name in destination.REPORT_FILES:
                     self.left_out[file] = "an earlier report: generate it again"
             elif path.is_symlink():
                 self.link(path, source, target, file)
@@ -220,7 +220,7 @@ class Cleaning:
         renamed = self.pseudonyms.replaced if self.pseudonyms else None
         blocks = _blocks(path)
         head = next(blocks, b"")
-        if head.startswith(CLOSED):
+        if head.startswith(UNSUPPORTED_ARCHIVES):
             raise Unreadable("an archive in an unsupported format")
         read, mtime = reader(chain([head], blocks)), path.stat().st_mtime
         if compression_of(head):

@@ -4,7 +4,7 @@ A password that equals one of them is masked only where it is labelled.  Masking
 and the gaps would reveal it.
 """
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 COMMON = frozenset(
     b"about access account action actions active address admin administrator after agent agents alert alerts allow apache"
@@ -39,7 +39,7 @@ COMMON = frozenset(
     b" without workers world write xenserver yes".split()
 )
 # The first words of the texts of strerror(3), and those with which programs report on a file, a login or a token.
-OF_MESSAGES = frozenset(
+MESSAGE_WORDS = frozenset(
     b"a abort aborted accepted access address already an argument authentication authorization bad be been"
     b" being broken busy can can't cannot certificate closed connection corrupt could couldn't decrypt denied"
     b" device did directory disk does doesn't empty error exceeded exist exists expired failed failures file"
@@ -55,7 +55,7 @@ ARCHITECTURES = frozenset(
     b"all amd64 arm64 armel armhf i386 i586 i686 x86_64 aarch64 ppc64 ppc64el ppc64le s390x riscv64 noarch".split()
 )
 # Defaults of agents and services that also name an account, an attribute or a method.
-OF_SERVICES = frozenset(b"ocfmon userpassword scram-sha-256 infinity -infinity".split())
+SERVICE_DEFAULTS = frozenset(b"ocfmon userpassword scram-sha-256 infinity -infinity".split())
 SYSTEM_USERS = frozenset(
     b"root hacluster haclient daemon bin sys sync games man lp mail news uucp proxy www-data backup list irc gnats nobody systemd-network"
     b" systemd-resolve systemd-timesync messagebus sshd chrony ntp apache mysql postgres oracle nginx named dbus polkitd tss rpc rpcuser"
@@ -64,9 +64,9 @@ SYSTEM_USERS = frozenset(
     b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
     b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys".split()
 )
-ALL_WORDS = COMMON | OF_MESSAGES | ARCHITECTURES | OF_SERVICES
+ALL_WORDS = COMMON | MESSAGE_WORDS | ARCHITECTURES | SERVICE_DEFAULTS
 PUNCTUATION = b".,:;"
-TWO_WORDS = when_used(rb"([A-Za-z][A-Za-z'/-]{0,20})[:,]? ([A-Za-z'/-]{1,20})(?![^\s.,:;)\]\"'])")
+TWO_WORDS = lazy_compile(rb"([A-Za-z][A-Za-z'/-]{0,20})[:,]? ([A-Za-z'/-]{1,20})(?![^\s.,:;)\]\"'])")
 
 
 def is_common(word: bytes) -> bool:
@@ -77,4 +77,4 @@ def is_common(word: bytes) -> bool:
 def begins_message(text: bytes, begin: int) -> bool:
     """Return whether a message begins here, such as "Permission denied"."""
     words = TWO_WORDS.match(text, begin)
-    return bool(words and words[1].lower() in OF_MESSAGES and is_common(words[2]))
+    return bool(words and words[1].lower() in MESSAGE_WORDS and is_common(words[2]))

@@ -16,8 +16,8 @@ from collectors.archives.limits import LIMITS
 from collectors.archives.pack import compressing
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of
-from ha_report.files.destination import new_private
+from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of
+from ha_report.files.destination import create_private_file
 
 
 @dataclass
@@ -58,7 +58,7 @@ def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Ite
             if (left := left - len(data)) < 0:
                 received.problem = f"it unpacks to more than {LIMITS.ratio} times its size, and is cut off"
                 return
-    except DAMAGE as error:
+    except DECOMPRESSION_ERRORS as error:
         received.problem = f"it is damaged, and the rest is unreadable ({error})"
 
 
@@ -88,6 +88,6 @@ def write_masked(
 def write(path: Path, contents: Iterator[bytes], mtime: float, compression: str | None = None) -> None:
     """Write a new file that only its owner may read."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with new_private(path) as file, compressing(file, compression) as writer:
+    with create_private_file(path) as file, compressing(file, compression) as writer:
         writer.writelines(contents)
     os.utime(path, (mtime, mtime))

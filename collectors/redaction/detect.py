@@ -16,20 +16,20 @@ from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.secret_names import is_harmless_word, is_secret_name, is_secret_value
 from ha_report.files.masked_values import MASKED
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, literal_finder
 
 MASK = b"******"
 KEY = "private key"
-AT_ONCE = 48  # literals per search; this size is fastest
+LITERALS_PER_SEARCH = 48  # literals per search; this size is fastest
 FINGERPRINT = 4  # leading bytes of each literal that a search compares at once, or fewer if a literal is shorter
-OF_OPERATIONS = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
+OPERATION_KEY_PREFIXES = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
 NAME_BYTES = bytes(range(0x30, 0x3A)) + bytes(range(0x41, 0x5B)) + bytes(range(0x61, 0x7B)) + b"_.-"
 LONGEST_NAME = 64
-NEAR = 1024  # bytes after a program that are searched for its arguments
-REST_OF_NAME = when_used(rb"[\w.-]{0,64}")
+ARGUMENT_RANGE = 1024  # bytes after a program that are searched for its arguments
+REST_OF_NAME = lazy_compile(rb"[\w.-]{0,64}")
 # Parts of secret names; each is looked for in lower case, in capitals and with a capital in front.
-PARTS = (
+NAME_PARTS = (
     "passw passp passc _pass _pw pwd secret token ommunit credential psk bindpw rootpw connectionstring authtok"
     " requirepass storepass keypass masterauth sst_auth cli_auth regcode _cookie key-data"
     " hexadecimal_kg hexadecimal-kg"
@@ -42,18 +42,18 @@ BEFORE_VALUES = {
     "pin": ("=", '"', " ="),
 }
 ARGUMENTS = (b"-key ", b"-Key ", b"-pass ", b"-pin ", b"pin-value", b"pincode", b"pin_code")
-LINE_END = when_used(rb"[\n|;]")
-KEY_BREAKS = when_used(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
-BASE64 = when_used(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
-PRINTABLE = when_used(rb"[ -~]{6,}\s?")
+LINE_END = lazy_compile(rb"[\n|;]")
+KEY_BREAKS = lazy_compile(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
+BASE64 = lazy_compile(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
+PRINTABLE = lazy_compile(rb"[ -~]{6,}\s?")
 LONGEST_CODED = 8192
-BESIDE_USER = when_used(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
-PLAIN_WORD = when_used(
+USER_AND_PASSWORD = lazy_compile(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
+PLAIN_WORD = lazy_compile(
     rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
 )  # may be part of a sentence rather than a value
-NEXT_OPTION = when_used(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
-NO_WORD = 8  # bytes; a shorter field is probably a word
-PHRASE = when_used(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
+NEXT_OPTION = lazy_compile(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
+MIN_SECRET_FIELD = 8  # bytes; a shorter field is probably a word
+PHRASE = lazy_compile(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
 # A literal to search for, the patterns that it triggers, and whether it is part of a secret's name.
 _Row = tuple[bytes, tuple[SecretPattern, ...], bool]
@@ -91,11 +91,11 @@ class Finder:
             for number, begin, end in find(text):
                 _, shapes, named = rows[number]
                 if shapes:
-                    found += _by_shape(text, begin, shapes, tried_until)
-                if named and begin >= examined_until and not _is_bare(text, begin):
+                    found += _pattern_secrets(text, begin, shapes, tried_until)
+                if named and begin >= examined_until and not _is_harmless_key(text, begin):
                     first, examined_until = name_at(text, begin, end)
                     if is_secret_name(text[first:examined_until]):
-                        secrets, examined_until = _named(text, first, examined_until)
+                        secrets, examined_until = _named_secrets(text, first, examined_until)
                         found += secrets
         if self._custom_names:
             found += self._by_custom_names(text, self._custom_names)
@@ -105,14 +105,14 @@ class Finder:
     def places(self, text: bytes) -> Iterator[int]:
         """Yield the offsets that `find` would examine, in any order; a text without any has no secret."""
         for _, find in _searches():
-            yield from (begin for _, begin, _ in find(text) if not _is_bare(text, begin))
+            yield from (begin for _, begin, _ in find(text) if not _is_harmless_key(text, begin))
         yield from (match.start() for match in self._custom_names.finditer(text)) if self._custom_names else ()
 
     def _by_custom_names(self, text: bytes, custom_names: re.Pattern[bytes]) -> Iterator[Secret]:
         for match in custom_names.finditer(text):
             first, last = name_at(text, match.start(), match.end())
             if match.end() > match.start() and last == match.end():
-                yield from _named(text, first, last, by_user=True)[0]
+                yield from _named_secrets(text, first, last, by_user=True)[0]
 
 
 def _is_masked(value: bytes) -> bool:
@@ -120,11 +120,11 @@ def _is_masked(value: bytes) -> bool:
     return b"*~" in value and not any(map(str.isalnum, MASKED.sub("", value.decode("latin-1"))))
 
 
-def _is_bare(text: bytes, begin: int) -> bool:
+def _is_harmless_key(text: bytes, begin: int) -> bool:
     """Return whether this is "key=" alone, or the key of an operation; this quick test comes first."""
     return text.startswith(b"key=", begin) and (
         (text[begin - 1 : begin] in b" (" and not text[begin - 2 : begin - 1].isalpha())
-        or text.endswith(OF_OPERATIONS, 0, begin)
+        or text.endswith(OPERATION_KEY_PREFIXES, 0, begin)
     )
 
 
@@ -136,14 +136,14 @@ def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]
     """
     searches = []
     for _, alike in groupby(_rows(), lambda row: _fingerprint(row[0])):
-        while rows := list(islice(alike, AT_ONCE)):
+        while rows := list(islice(alike, LITERALS_PER_SEARCH)):
             searches.append((rows, literal_finder([literal for literal, _, _ in rows])))
     return searches
 
 
 def _rows() -> list[_Row]:
     names = set(ARGUMENTS)
-    for part in (*PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
+    for part in (*NAME_PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
         first = next(index for index, letter in enumerate(part) if letter.isalpha())
         for spelled in (part, part.upper(), part[:first] + part[first:].capitalize()):
             names.add(spelled.encode())
@@ -174,11 +174,11 @@ def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
     return first, last.end() if last else end
 
 
-def _named(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple[list[Secret], int]:
+def _named_secrets(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple[list[Secret], int]:
     """Return the secret values of the name at `begin`:`end`, and the end of the examined text."""
     name = text[begin:end].strip(b".-")
     found = []
-    for value in value_syntax.of_name(text, begin, end):
+    for value in value_syntax.values_for_name(text, begin, end):
         content = text[value.begin : value.end]
         if (content and content.strip(b"*")) if by_user else is_secret_value(name, content):
             sure = value.sure or not PLAIN_WORD.fullmatch(content)
@@ -187,20 +187,20 @@ def _named(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple
     return found, end
 
 
-def _by_shape(
+def _pattern_secrets(
     text: bytes, begin: int, shapes: tuple[SecretPattern, ...], tried_until: dict[SecretPattern, int]
 ) -> Iterator[Secret]:
     """Yield the secrets of the patterns triggered at `begin`; `tried_until` records how far each was already tried."""
     for row in shapes:
         if begin < tried_until.get(row, 0):
             continue
-        if row.needs and not row.needed.search(text, begin, begin + NEAR):
+        if row.needs and not row.needed.search(text, begin, begin + ARGUMENT_RANGE):
             continue
         match = row.pattern.match(text, begin)
         if match is None:
             # If the pattern failed here, it also fails at later triggers in the same command.
-            stop = LINE_END.search(text, begin, begin + NEAR // 2)
-            tried_until[row] = stop.start() if stop else begin + (NEAR // 2 if row.needs else 1)
+            stop = LINE_END.search(text, begin, begin + ARGUMENT_RANGE // 2)
+            tried_until[row] = stop.start() if stop else begin + (ARGUMENT_RANGE // 2 if row.needs else 1)
             continue
         tried_until[row] = match.end()
         for group in row.pattern.groupindex:
@@ -210,7 +210,7 @@ def _by_shape(
                     yield Secret(first, last, row.name, row.elsewhere, begin)
 
 
-def inside(name: str, value: bytes) -> Iterator[bytes]:
+def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
     """Yield the secrets embedded in a secret, such as the password in `Basic` credentials or the lines of a key."""
     if name == KEY:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
@@ -219,8 +219,8 @@ def inside(name: str, value: bytes) -> Iterator[bytes]:
         parts = re.split(rb"""["']?[\s:]+["']?""", value.strip(b"\"'"))[
             name == "fence device" :
         ]  # the first one of a device is its address
-        yield from (part for part in parts if len(part) >= NO_WORD and not is_harmless_word(part))
-    elif credentials := BESIDE_USER.fullmatch(value):
+        yield from (part for part in parts if len(part) >= MIN_SECRET_FIELD and not is_harmless_word(part))
+    elif credentials := USER_AND_PASSWORD.fullmatch(value):
         yield credentials[1]
     elif b"\n " in value:
         yield value.replace(b"\n ", b"")  # a folded line of LDIF

@@ -9,17 +9,17 @@ import re
 from collections.abc import Callable, Iterator
 from urllib.parse import quote_from_bytes, quote_plus, unquote_to_bytes
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-ESCAPED = when_used(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
+ESCAPED = lazy_compile(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
 CONTROL = {b"n": b"\n", b"t": b"\t", b"r": b"\r", b"b": b"\b", b"f": b"\f"}
 BASE64_AT_LEAST = 7  # characters; fewer appear in other text by chance
 HEX_AT_LEAST = 10
 URL_SAFE = ("", "/", "!*'()~", "/:@!$&'()*+,;=~")  # characters that various libraries leave unescaped
-SHELL_SPECIAL = when_used(rb"([^\w@%+=:,./-])")
+SHELL_SPECIAL = lazy_compile(rb"([^\w@%+=:,./-])")
 
 
-def meanings(value: bytes) -> set[bytes]:
+def decodings(value: bytes) -> set[bytes]:
     """Return `value` and its possible decodings from XML, backslash escapes, shell quotes and URLs."""
     found = {value}
     for undo in (_from_xml, _without_backslashes, _without_quotes, unquote_to_bytes):
@@ -37,10 +37,10 @@ def _from_xml(value: bytes) -> bytes:
 
 
 def _without_backslashes(value: bytes) -> bytes:
-    return ESCAPED.sub(_meant, value) if b"\\" in value else value
+    return ESCAPED.sub(_decode_escape, value) if b"\\" in value else value
 
 
-def _meant(found: re.Match[bytes]) -> bytes:
+def _decode_escape(found: re.Match[bytes]) -> bytes:
     text = found[0][1:]
     if len(text) > 1:
         code = int(text[1:], 16)
@@ -57,7 +57,7 @@ def _without_quotes(value: bytes) -> bytes:
     )
 
 
-def spellings(secret: bytes) -> set[bytes]:
+def encoded_forms(secret: bytes) -> set[bytes]:
     """Return `secret` and its escaped and encoded forms; see also `base64_of`."""
     found = {secret}
     for spell in _ESCAPES:
@@ -66,7 +66,7 @@ def spellings(secret: bytes) -> set[bytes]:
     for spelling in tuple(found - {secret}):
         for spell in (_xml, _json, _url):
             found |= set(spell(spelling))
-    found |= set(_hex(secret)) | set(_other(secret))
+    found |= set(_hex(secret)) | set(_other_charsets(secret))
     return {spelling for spelling in found if spelling}
 
 
@@ -123,7 +123,7 @@ def _hex(secret: bytes) -> Iterator[bytes]:
         yield secret.hex().upper().encode()
 
 
-def _other(secret: bytes) -> Iterator[bytes]:
+def _other_charsets(secret: bytes) -> Iterator[bytes]:
     """Yield the secret in UTF-16, as Windows writes it, and in Latin-1, as old logs do."""
     yield secret.decode("utf-8", "replace").encode("utf-16-le", "replace")
     if not secret.isascii():

@@ -6,25 +6,25 @@ Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(
 """
 
 from collectors.redaction.common_words import ARCHITECTURES, begins_message
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-COLON = when_used(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
-SENTENCE = when_used(rb"[A-Za-z][a-z'/-]{0,30}(?:[:,]? [A-Za-z(]|\.?$)")
-ARCHITECTURE = when_used(rb":(?:" + b"|".join(sorted(ARCHITECTURES)) + rb")(?![^\s,.:)])")
-VERSION = when_used(rb"[ \t]{1,64}\(?(?:\d{1,2}:)?\d{1,8}\.\d{1,8}(?:[.+~-][\w.+~-]{1,60})?(?![^\s,)])")
-NO_PACKAGE = when_used(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
-LINE_NUMBER = when_used(rb":\d{1,6}(?![^\s:,)\]])")
-COUNT = when_used(rb'": \d+[,\s}]')
+COLON = lazy_compile(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
+SENTENCE = lazy_compile(rb"[A-Za-z][a-z'/-]{0,30}(?:[:,]? [A-Za-z(]|\.?$)")
+ARCHITECTURE = lazy_compile(rb":(?:" + b"|".join(sorted(ARCHITECTURES)) + rb")(?![^\s,.:)])")
+VERSION = lazy_compile(rb"[ \t]{1,64}\(?(?:\d{1,2}:)?\d{1,8}\.\d{1,8}(?:[.+~-][\w.+~-]{1,60})?(?![^\s,)])")
+NO_PACKAGE = lazy_compile(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
+LINE_NUMBER = lazy_compile(rb":\d{1,6}(?![^\s:,)\]])")
+COUNT = lazy_compile(rb'": \d+[,\s}]')
 COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # the manifest's redaction counts, and their size limit
-EMPTY = when_used(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
+EMPTY = lazy_compile(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
 # The name is a resource id if an instance or operation follows it, or if it is in a crm shell statement.
-OF_RESOURCE = when_used(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_]{4,12}:std(?:err|out))")
-STATEMENT = when_used(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
+RESOURCE_SUFFIX = lazy_compile(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_]{4,12}:std(?:err|out))")
+STATEMENT = lazy_compile(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
 LONGEST_STATEMENT = 400  # bytes before the name
-CIPHER = when_used(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
+CIPHER = lazy_compile(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
 
 
-def is_no_value(text: bytes, begin: int, end: int) -> bool:
+def is_false_positive(text: bytes, begin: int, end: int) -> bool:
     """Return whether the text after the name at `begin`:`end` is known not to be a secret value."""
     is_file = text[max(0, begin - 1) : begin] == b"/"
     if colon := COLON.match(text, end):
@@ -41,7 +41,7 @@ def is_no_value(text: bytes, begin: int, end: int) -> bool:
 
 def _is_resource(text: bytes, begin: int, end: int) -> bool:
     if not text.startswith(b" ", end):
-        return bool(OF_RESOURCE.match(text, end))
+        return bool(RESOURCE_SUFFIX.match(text, end))
     first = max(0, begin - LONGEST_STATEMENT)
     return bool(STATEMENT.fullmatch(text, max(first, text.rfind(b"\n", first, begin) + 1), begin))
 

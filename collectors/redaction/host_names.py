@@ -8,17 +8,17 @@ from collections.abc import Iterator
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.pseudonymous_addresses import IPV6
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 NAME = rb"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(?:\.[A-Za-z0-9][A-Za-z0-9-]{0,62}){0,8}"
 PARAMETER = (
     rb"(?:host(?:name)?s?|host_?(?:list|map)|servers?|server_?name|ip|ipaddr|addr|address|node_?list|nodename|remote-node"
     rb"|fqdn|plug|portals?|gateway|clientspec|vmname|hypervisor)"
 )
-HOST_PARAMETER = when_used(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fence device's port is a machine
-NVPAIR = when_used(rb"<nvpair\b[^<>]{0,4000}")
-ATTRIBUTE = when_used(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
-ASSIGNED = when_used(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
+HOST_PARAMETER = lazy_compile(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fence device's port is a machine
+NVPAIR = lazy_compile(rb"<nvpair\b[^<>]{0,4000}")
+ATTRIBUTE = lazy_compile(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
+ASSIGNED = lazy_compile(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
 # Settings of services whose value is a host; HAProxy's `server` has a label first.
 SETTING = (
     rb"\n[ \t]{0,16}(?:(?:[\w.-]{0,30}(?:host|hostname|hosts)|password server|netbios name|workgroup)[ \t]*=[ \t]*[\"'\[]?"
@@ -28,7 +28,7 @@ SETTING = (
 END = rb"(?![\w/-])"
 # Contexts in which a name with a digit, dot or hyphen is a host.  Each starts with a literal, which `re` finds fast.
 IN_TEXT = tuple(
-    when_used(before + rb"(" + NAME + rb")" + after)
+    lazy_compile(before + rb"(" + NAME + rb")" + after)
     for before, after in (
         (rb"://(?:[^\s/@]{0,200}@)?", rb"(?![\w@-])(?!:[^\s/@]{0,200}@)"),
         (rb"CN ?= ?(?:\*\.)?", rb"(?![\w-])"),
@@ -41,7 +41,7 @@ IN_TEXT = tuple(
 )
 # Contexts in which any name is a host.
 SURELY_IN_TEXT = tuple(
-    when_used(before + rb"(" + NAME + rb")" + after)
+    lazy_compile(before + rb"(" + NAME + rb")" + after)
     for before, after in (
         (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
         (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
@@ -52,25 +52,29 @@ SURELY_IN_TEXT = tuple(
         (rb"address\t-\t", END),
     )
 )
-EXPORT = when_used(rb":/(?!/)")  # of NFS, scp and rsync
-BEFORE_EXPORT = when_used(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
-MOUNTS = when_used(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
-NUMBERED = when_used(rb"[^._]*\d[^._]*")
+EXPORT = lazy_compile(rb":/(?!/)")  # of NFS, scp and rsync
+BEFORE_EXPORT = lazy_compile(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
+MOUNTS = lazy_compile(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
+NUMBERED = lazy_compile(rb"[^._]*\d[^._]*")
 NEAR = 120  # bytes of context examined on each side of an export
-DOMAIN_COMPONENTS = when_used(rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)")  # of LDAP, without com or org
-SHARE = when_used(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
+DOMAIN_COMPONENTS = lazy_compile(
+    rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)"
+)  # of LDAP, without com or org
+SHARE = lazy_compile(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
 LISTED = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
-NO_WORD = re.compile(rb"[\d.-]")
-HEXADECIMAL = when_used(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
+HOST_NAME_CHARACTER = re.compile(rb"[\d.-]")
+HEXADECIMAL = lazy_compile(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
 
 # Top-level domains that always indicate a host, and those that also end file names: rc.local, httpd.conf.org.
 SURE_ENDINGS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
 OTHER_ENDINGS = b"org local io test home cloud us in no pl".split()
-ENDING = when_used(rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
+ENDING = lazy_compile(
+    rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)"
+)
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
-LONGEST = 253  # bytes of a name
+MAX_HOST_LENGTH = 253  # bytes of a name
 # Names that reveal nothing about a site: projects, vendors, cloud endpoints, and keys of corosync and Java.
-PUBLIC = when_used(
+PUBLIC = lazy_compile(
     rb"(?i)(?:(?:www|bugs|bugzilla|docs|access|wiki|lists|documentation|support|help|httpd|dev)\.)?(?:(?:clusterlabs|linux-ha|w3|kernel|debian"
     rb"|gnu|gnutls|freedesktop|apache|postgresql|mariadb|nginx|haproxy|libvirt|opensuse|centos|isc|python|samba)\.org"
     rb"|(?:github|redhat|suse|ubuntu|linbit|mysql|oracle|rabbitmq|rsyslog|openssh)\.com)"
@@ -86,9 +90,9 @@ def hosts_in(text: bytes) -> Iterator[bytes]:
         yield from hosts_in_setting(pair.get(b"name", b""), pair.get(b"value", b""))
     names = [name for found in ASSIGNED.finditer(text) for name in _listed(found[1] or found[2])]
     names += [found[1] for pattern in IN_TEXT for found in pattern.finditer(text)]
-    yield from (name for name in (*names, *_by_ending(text)) if NO_WORD.search(name) and is_private(name))
+    yield from (name for name in (*names, *_by_ending(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name))
     sure = [found[1] for pattern in (*SURELY_IN_TEXT, DOMAIN_COMPONENTS) for found in pattern.finditer(text)]
-    yield from (name for name in (*sure, *_exporting(text)) if not is_common(name) and is_private(name))
+    yield from (name for name in (*sure, *_export_hosts(text)) if not is_common(name) and is_private(name))
 
 
 def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:
@@ -105,7 +109,7 @@ def _listed(value: bytes) -> list[bytes]:
     return re.findall(NAME, without_addresses)
 
 
-def _exporting(text: bytes) -> Iterator[bytes]:
+def _export_hosts(text: bytes) -> Iterator[bytes]:
     """Yield the host of each host:/path; a name without digits counts only in a line about mounting or copying."""
     for found in EXPORT.finditer(text):
         before = b" " + text[max(0, found.start() - NEAR) : found.start()].rpartition(b"\n")[2]
@@ -117,7 +121,7 @@ def _exporting(text: bytes) -> Iterator[bytes]:
 
 def _by_ending(text: bytes) -> Iterator[bytes]:
     for found in ENDING.finditer(text):
-        before = text[max(0, found.start() - LONGEST) : found.start()]
+        before = text[max(0, found.start() - MAX_HOST_LENGTH) : found.start()]
         rest = before.rstrip(NAME_BYTES)
         name = before[len(rest) :].lstrip(b".-")
         if name and (found[1] in SURE_ENDINGS or (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")):

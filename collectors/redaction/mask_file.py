@@ -10,31 +10,31 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from pathlib import PurePath
 
-from collectors.redaction.detect import MASK, Finder, Secret, inside, masked
+from collectors.redaction.detect import MASK, Finder, Secret, embedded_secrets, masked
 from collectors.redaction.hold_until_masked import reader
-from collectors.redaction.patterns.command_lines import OF_PROCESS, OF_UNIT
+from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
-from collectors.redaction.patterns.logged_calls import OF_CALL, OF_LOGIN
-from collectors.redaction.patterns.rejected_lines import OF_REJECTED
-from collectors.redaction.patterns.resource_arguments import OF_PARAMETER
+from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN
+from collectors.redaction.patterns.rejected_lines import REJECTED_SETTING
+from collectors.redaction.patterns.resource_arguments import PARAMETER_ARGUMENTS
 from collectors.redaction.repeated_values import KnownSecrets, find_known
-from collectors.redaction.settings.masking import OF_SERVICE, SettingsMask, passwords_in
+from collectors.redaction.settings.masking import SERVICE_SETTING, SettingsMask, passwords_in
 from collectors.redaction.settings.sections import has_configuration
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 BLOCK = 1 << 21
-BEHIND = 1 << 16  # bytes searched again with the next block, as a secret may continue there
-LONGEST = 8 << 20  # bytes of a secret, at most
+OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
+MAX_SECRET_BYTES = 8 << 20  # bytes of a secret, at most
 HEAD = 4096  # bytes that show whether a file is text
-CIB = when_used(rb"<cib\b")
+CIB = lazy_compile(rb"<cib\b")
 WHOLE = "the whole file"
-BY_PLACE = (
-    OF_UNIT,
-    OF_PROCESS,
-    OF_PARAMETER,
-    OF_CALL,
-    OF_LOGIN,
-    OF_REJECTED,
+POSITIONAL_KINDS = (
+    UNIT_COMMAND,
+    PROCESS_ARGUMENTS,
+    PARAMETER_ARGUMENTS,
+    CALL_ARGUMENTS,
+    LOGGED_LOGIN,
+    REJECTED_SETTING,
 )  # masked by position; mostly ordinary words
 
 Spans = Callable[[bytes], list[Secret]]
@@ -81,17 +81,17 @@ class Redactor:
             self.known.learn_common(text)
         found = self.finder.find(text)
         self.remember(text, found)
-        return self.settings.of_commands(text, found)
+        return self.settings.number_command_masks(text, found)
 
     def remember(self, text: bytes, found: Sequence[Secret]) -> None:
         """Remember the secrets that were found in `text`, to mask them elsewhere."""
         for secret in found:
             value = text[secret.begin : secret.end]
-            is_argument = secret.name in BY_PLACE
+            is_argument = secret.name in POSITIONAL_KINDS
             if secret.elsewhere and not is_argument:
                 self.known.learn(value, secret.name)
-            by_rule = is_argument or secret.name == OF_SERVICE
-            for part in passwords_in(value, secret.name) if by_rule else inside(secret.name, value):
+            by_rule = is_argument or secret.name == SERVICE_SETTING
+            for part in passwords_in(value, secret.name) if by_rule else embedded_secrets(secret.name, value):
                 self.known.learn(part, secret.name)
 
     def _mask_whole_file(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
@@ -101,7 +101,7 @@ class Redactor:
         if b"\0" in data or not data.isascii():
             self.known.learn(data, WHOLE)
         if data.isascii():
-            for part in (*(word.strip(b"\"'") for word in data.split()), *inside(WHOLE, data)):
+            for part in (*(word.strip(b"\"'") for word in data.split()), *embedded_secrets(WHOLE, data)):
                 self.known.learn(part, WHOLE)
         while read(BLOCK):
             pass
@@ -150,7 +150,7 @@ def _whole_lines(read: Read) -> Iterator[bytes]:
         cut = text.rfind(b"\n") + 1 if len(text) >= BLOCK else 0
         if text.startswith(b"#==[ ", last := text.rfind(b"\n", 0, max(cut - 1, 0)) + 1):
             cut = min(cut, last)
-        cut = cut or (len(text) if len(text) >= LONGEST else 0)
+        cut = cut or (len(text) if len(text) >= MAX_SECRET_BYTES else 0)
         if cut:
             yield text[:cut]
         pending = text[cut:]
@@ -166,26 +166,26 @@ def _masked(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
         text = pending + more
         binary = binary or b"\0" in text[:HEAD]
         secrets = find(text)
-        cut = _cut(text, secrets) if more else len(text)
+        cut = _safe_split(text, secrets) if more else len(text)
         yield masked(text[:cut], [secret for secret in secrets if secret.end <= cut], counts, binary=binary)
         if not more:
             return
         pending = text[cut:]
 
 
-def _cut(text: bytes, secrets: list[Secret]) -> int:
+def _safe_split(text: bytes, secrets: list[Secret]) -> int:
     """Return the offset up to which `text` can be emitted without splitting a secret or its name."""
-    cut = _line_before(text, len(text) - BEHIND)
+    cut = _line_before(text, len(text) - OVERLAP_BYTES)
     for secret in sorted(secrets, reverse=True):
         if secret.begin < cut < secret.end or secret.starts < cut <= secret.begin:
             cut = _line_before(text, min(secret.starts, secret.begin))
     if cut <= 0:
-        return 0 if len(text) < LONGEST else len(text)
+        return 0 if len(text) < MAX_SECRET_BYTES else len(text)
     return cut
 
 
 def _line_before(text: bytes, offset: int) -> int:
     """Return the start of the line that contains `offset`, or `offset` itself if the line is too long."""
     offset = max(0, offset)
-    begin = text.rfind(b"\n", max(0, offset - BEHIND), offset) + 1
-    return begin or (offset if offset > BEHIND else 0)
+    begin = text.rfind(b"\n", max(0, offset - OVERLAP_BYTES), offset) + 1
+    return begin or (offset if offset > OVERLAP_BYTES else 0)

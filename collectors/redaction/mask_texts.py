@@ -8,21 +8,21 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 
-from collectors.redaction.detect import MASK, Secret, inside, masked
+from collectors.redaction.detect import MASK, Secret, embedded_secrets, masked
 from collectors.redaction.mask_file import Redactor
-from collectors.redaction.repeated_values import SHORT, KnownSecrets, find_known
+from collectors.redaction.repeated_values import MIN_SECRET_LENGTH, KnownSecrets, find_known
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
 from collectors.redaction.settings.quoted_lines import QuotedLines
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import literal_finder
 
-BETWEEN = b"\n\xff\n"  # cannot occur in UTF-8
-IN_A_LINE = b"program: "  # put before messages, or "Invalid password given" would parse as a setting
+TEXT_SEPARATOR = b"\n\xff\n"  # cannot occur in UTF-8
+MESSAGE_PREFIX = b"program: "  # put before messages, or "Invalid password given" would parse as a setting
 COMMAND = b"$ "
-TO_FILL_IN = b"SECRET"  # the mask in commands, where a shell would expand asterisks
-PLACEHOLDER = when_used(rb"[A-Z_]+")  # of a command, which the reader replaces
+COMMAND_MASK = b"SECRET"  # the mask in commands, where a shell would expand asterisks
+PLACEHOLDER = lazy_compile(rb"[A-Z_]+")  # of a command, which the reader replaces
 SHORTEST_CUT = 100  # bytes of a text that may have been cut off
-CUT_MARK = when_used(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
+CUT_MARK = lazy_compile(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
 
 
 def is_secret(name: bytes, value: bytes) -> bool:
@@ -35,14 +35,14 @@ def learn_setting(redactor: Redactor, name: bytes, value: bytes) -> None:
     redactor.settings.learn_parameter(name, value)
     if is_secret(name, value):
         label = name.decode("ascii", "replace")
-        for secret in (value, *inside(label, value)):
+        for secret in (value, *embedded_secrets(label, value)):
             redactor.known.learn(secret, label)
 
 
-def without_found(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
+def mask_detected(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
     """Return the texts without the secrets found by name or pattern, and remember these."""
-    result, before = list(texts), b"" if whole_lines else IN_A_LINE
-    for number in _numbers(texts, redactor.finder.places(BETWEEN.join(texts))):
+    result, before = list(texts), b"" if whole_lines else MESSAGE_PREFIX
+    for number in _text_indexes(texts, redactor.finder.places(TEXT_SEPARATOR.join(texts))):
         text = before + texts[number]
         is_command = not whole_lines and texts[number].startswith(COMMAND)
         secrets = [
@@ -55,41 +55,41 @@ def without_found(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bo
     return result
 
 
-def without_known(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
+def mask_known_values(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
     """Mask the known secret values, including one that is cut off at the end of a text."""
     result, lookup = list(texts), known.lookup()
     if not lookup.literals:
         return result
-    joined = BETWEEN.join(texts)
-    for number in _numbers(texts, (secret.begin for secret in find_known(joined, lookup))):
+    joined = TEXT_SEPARATOR.join(texts)
+    for number in _text_indexes(texts, (secret.begin for secret in find_known(joined, lookup))):
         is_command = not whole_lines and texts[number].startswith(COMMAND)
         result[number] = _masked(texts[number], find_known(texts[number], lookup), is_command=is_command)
-    for number, text in _cut_off(known, result):
+    for number, text in _mask_truncated(known, result):
         result[number] = text
     return result
 
 
-def without_quoted(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]:
+def mask_quoted_lines(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]:
     """Mask the private parts of any configuration lines that the texts quote."""
     result = list(texts)
     if not lines:
         return result
-    quoting = set(_numbers(texts, (secret.begin for secret in lines.within(BETWEEN.join(texts)))))
+    quoting = set(_text_indexes(texts, (secret.begin for secret in lines.within(TEXT_SEPARATOR.join(texts)))))
     for number, text in enumerate(texts):
         if secrets := lines.as_a_whole(text) or (number in quoting and list(lines.within(text))):
             result[number] = _masked(text, secrets, is_command=text.startswith(COMMAND))
     return result
 
 
-def _cut_off(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int, bytes]]:
+def _mask_truncated(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int, bytes]]:
     """Yield the index and masked form of each long text that ends in the middle of a known secret."""
     values: dict[bytes, list[bytes]] = {}
     for value in known.values:
         if known.bounded(value) is not None:
-            values.setdefault(value[:SHORT], []).append(value)
+            values.setdefault(value[:MIN_SECRET_LENGTH], []).append(value)
     heads = list(values)
     find = literal_finder(heads)
-    for number in _numbers(texts, (begin for _, begin, _ in find(BETWEEN.join(texts)))):
+    for number in _text_indexes(texts, (begin for _, begin, _ in find(TEXT_SEPARATOR.join(texts)))):
         text = CUT_MARK.sub(b"", texts[number])
         for head, begin, _ in find(text) if len(text) >= SHORTEST_CUT else ():
             rests = (value for value in values[heads[head]] if len(text) - begin < len(value))
@@ -98,11 +98,11 @@ def _cut_off(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int,
                 break
 
 
-def _numbers(texts: Sequence[bytes], offsets: Iterable[int]) -> list[int]:
+def _text_indexes(texts: Sequence[bytes], offsets: Iterable[int]) -> list[int]:
     """Map byte offsets in the joined texts to the indexes of the texts."""
-    ends = list(accumulate(len(text) + len(BETWEEN) for text in texts))
+    ends = list(accumulate(len(text) + len(TEXT_SEPARATOR) for text in texts))
     return sorted({bisect_right(ends, offset) for offset in offsets})
 
 
 def _masked(text: bytes, secrets: Sequence[Secret], *, is_command: bool) -> bytes:
-    return masked(text, secrets, Counter(), mask=TO_FILL_IN if is_command else MASK)
+    return masked(text, secrets, Counter(), mask=COMMAND_MASK if is_command else MASK)

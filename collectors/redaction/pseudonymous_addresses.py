@@ -13,28 +13,28 @@ import random
 import re
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-IPV4 = when_used(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
+IPV4 = lazy_compile(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
     rb"(?=\d)(?:(?<![A-Za-z0-9.])|(?<=[A-Za-z])(?=10\.|172\.|192\.168\.))(?:\d{1,3}\.){3}\d{1,3}(?![A-Za-z0-9]|\.\d)"
 )
-IPV6 = when_used(
+IPV6 = lazy_compile(
     rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
-MAC = when_used(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
-PREFIX = when_used(
+MAC = lazy_compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
+PREFIX = lazy_compile(
     rb"(?:\d{1,3}\.){3}\d{1,3}/(\d{1,2})\b|\bcidr_netmask=[\"']?(\d{1,2})\b|name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""
 )
-NETMASK = when_used(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
+NETMASK = lazy_compile(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
 # NAME-VERSION-RELEASE.ARCH.
-CALLED_VERSION = when_used(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
-VENDORS_RELEASE = when_used(
+VERSION_LABEL = lazy_compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
+VENDORS_RELEASE = lazy_compile(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
 )
 RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
 PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
-CALLED_ADDRESS = when_used(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
+ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 PRIVATE = (b"10.", b"172.", b"192.168.")
 PRIVATE_172 = ipaddress.IPv4Network("172.16.0.0/12")
 NEAR = 100  # bytes before an address
@@ -139,10 +139,10 @@ def _is_version(found: re.Match[bytes]) -> bool:
     """Return whether four numbers are a version; where that is in doubt, they are an address."""
     text, begin = found.string, found.start()
     before = text[max(0, begin - NEAR) : begin]
-    if CALLED_VERSION.search(before) or VENDORS_RELEASE.match(text, found.end()):
+    if VERSION_LABEL.search(before) or VENDORS_RELEASE.match(text, found.end()):
         return True
     release = RELEASE.match(text, found.end())
-    if not release or CALLED_ADDRESS.search(before):
+    if not release or ADDRESS_LABEL.search(before):
         return False
     is_range = int(release[1]) > int(found[0].rpartition(b".")[2])  # 198.51.100.10-20
     return bool(PACKAGE.search(before)) or not (is_range or found[0].startswith(PRIVATE))

@@ -12,12 +12,12 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
-from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting, is_private
+from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
-from collectors.redaction.settings.hosts_and_accounts import parties_in
+from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_listed
 from collectors.redaction.user_names import accounts_in
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, text_finder
 
 SCHEMA = "ha-report-pseudonyms/1"
@@ -40,19 +40,19 @@ HOSTS_ANYWHERE = (
 )
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
-USER_PARAMETER = when_used(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
+USER_PARAMETER = lazy_compile(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
 SYSTEM_PREFIXES = (b"systemd-", b"Debian-", b"_", b"-")
-KEPT_HOSTS = when_used(
+KEPT_HOSTS = lazy_compile(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
 )
-NUMBERED = when_used(rb"(?:node|cluster|host|server)-?\d+")
-QUALIFIED = when_used(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
-PSEUDONYM = when_used(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
-CERTIFICATE = when_used(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
-RESOURCE = when_used(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
+NUMBERED = lazy_compile(rb"(?:node|cluster|host|server)-?\d+")
+QUALIFIED = lazy_compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
+PSEUDONYM = lazy_compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
+CERTIFICATE = lazy_compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
+RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
 SHORTEST_WORD = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 SHORTEST_USER = 3  # letters; shorter ones are part of too many words
-LOOKED_AT = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
+SCANNED_BYTES = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
 
 
 @dataclass
@@ -71,9 +71,9 @@ class Pseudonyms:
 
     def learn(self, file: str, text: bytes) -> None:
         """Note the hosts in `text`, the beginning of `file`."""
-        for name in _all(HOSTS_FILE if file.endswith("hosts") else HOSTS, text):
+        for name in _matched_names(HOSTS_FILE if file.endswith("hosts") else HOSTS, text):
             self.learn_host(name)
-        for name in _all(DOMAINS, text):
+        for name in _matched_names(DOMAINS, text):
             self._learn_domain(name)
 
     def learn_anywhere(self, text: bytes) -> None:
@@ -82,14 +82,14 @@ class Pseudonyms:
         self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
-        for name in dict.fromkeys(_all(HOSTS_ANYWHERE, text)):
+        for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
             self._learn_other_host(name)
 
     def learn_configuration(self, text: bytes) -> None:
         """Note the hosts and accounts that the settings of a service name."""
-        for is_account, name in parties_in(text.decode("latin-1")):
+        for is_account, name in hosts_and_accounts_in(text.decode("latin-1")):
             if is_account or "@" in name:
                 self.learn_account(name.encode("latin-1"))
             elif is_private(host := name.encode("latin-1")):
@@ -141,7 +141,7 @@ class Pseudonyms:
             self._learn_domain(domain)
         elif domain and host not in self.hosts:
             self._learn_domain(name)
-        if (NO_WORD.search(host) and not host.isdigit()) or (not domain and len(host) >= SHORTEST_WORD):
+        if (HOST_NAME_CHARACTER.search(host) and not host.isdigit()) or (not domain and len(host) >= SHORTEST_WORD):
             self.learn_host(host)
 
     def _new_host(self) -> bytes:
@@ -214,7 +214,7 @@ class Pseudonyms:
         return json.dumps({"schema": SCHEMA, **shown}, indent=1) + "\n"
 
 
-def _all(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:
+def _matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:
     """Yield the names that the patterns find, each word by itself."""
     for pattern in patterns:
         for found in re.finditer(pattern, text, re.MULTILINE):

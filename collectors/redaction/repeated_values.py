@@ -14,23 +14,23 @@ from urllib.parse import quote_from_bytes
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.detect import KEY, Secret, masked
-from collectors.redaction.encodings import base64_of, meanings, spellings
-from ha_report.files.safe_regex import when_used
+from collectors.redaction.encodings import base64_of, decodings, encoded_forms
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import literal_finder
 
-SHORT = 5  # bytes; shorter values appear everywhere by chance
-SURE = 8  # from this length on, a non-alphabetic value needs no word boundaries
-SURE_NUMBER = 8  # shorter numbers may be PIDs, line numbers or times
-MOST_VALUES = 3000  # protects memory against a crafted bundle
-AT_ONCE, GROUPS = 64, 10  # literals per search; beyond this many groups, a single search is faster
-LONG = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
+MIN_SECRET_LENGTH = 5  # bytes; shorter values appear everywhere by chance
+UNBOUNDED_LENGTH = 8  # from this length on, a non-alphabetic value needs no word boundaries
+MIN_DIGITS = 8  # shorter numbers may be PIDs, line numbers or times
+MAX_VALUES = 3000  # protects memory against a crafted bundle
+LITERALS_PER_SEARCH, GROUPS = 64, 10  # literals per search; beyond this many groups, a single search is faster
+MAX_ESCAPED_LENGTH = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
 
-MEANS = when_used(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
-BASE64 = when_used(rb"[A-Za-z0-9+/_-]")
-BEHIND = when_used(rb"[A-Za-z0-9+/_-]?={0,2}")
-BETWEEN = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
+ALPHANUMERIC = lazy_compile(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
+BASE64 = lazy_compile(rb"[A-Za-z0-9+/_-]")
+BASE64_TAIL = lazy_compile(rb"[A-Za-z0-9+/_-]?={0,2}")
+INSERTED_CHARACTERS = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
 JOINED_AT_LEAST = 8
-IDENTIFIER = when_used(
+IDENTIFIER = lazy_compile(
     rb"""\b(?:uname|id|type|provider|class|node|host|rsc|name|operation|standby|description)=["']([^"'<>]{1,64})["']"""
 )
 KEY_LINE = 60  # bytes; the lines of a private key are known one by one
@@ -50,7 +50,7 @@ class Literals:
 
     def __init__(self, literals: Iterable[Literal]) -> None:
         every = list(literals)
-        size = AT_ONCE if len(every) <= AT_ONCE * GROUPS else len(every)
+        size = LITERALS_PER_SEARCH if len(every) <= LITERALS_PER_SEARCH * GROUPS else len(every)
         groups = (every[start : start + size] for start in range(0, len(every), size))
         self._searches = [(group, literal_finder([literal.text for literal in group])) for group in groups]
 
@@ -83,8 +83,8 @@ class KnownSecrets:
 
     def learn(self, value: bytes, name: str) -> None:
         """Remember a value, also unescaped and unquoted."""
-        for decoded in meanings(value.strip()):
-            if len(decoded) >= SHORT and len(self.values) < MOST_VALUES and decoded not in self.values:
+        for decoded in decodings(value.strip()):
+            if len(decoded) >= MIN_SECRET_LENGTH and len(self.values) < MAX_VALUES and decoded not in self.values:
                 with self.lock:
                     self.values[decoded] = name
 
@@ -109,7 +109,7 @@ class KnownSecrets:
         joined: dict[bytes, Literal] = {}
         short: list[Literal] = []
         for literal in literals.values():
-            text = literal.text.translate(None, BETWEEN)
+            text = literal.text.translate(None, INSERTED_CHARACTERS)
             if len(text) < JOINED_AT_LEAST:
                 short.append(literal)
             else:
@@ -121,23 +121,23 @@ class KnownSecrets:
         if bounded is None:
             return
         line = name == KEY and len(value) >= KEY_LINE
-        if line or len(value) > LONG:
+        if line or len(value) > MAX_ESCAPED_LENGTH:
             forms = {value, value.hex().encode(), *(quote_from_bytes(value, safe).encode() for safe in ("", "/"))}
             forms |= set() if line else {base64.b64encode(value).rstrip(b"=")}
             yield from (Literal(text, name, bounded=False, base64=True) for text in base64_of(value) if line)
             yield from (Literal(text, name, bounded=False, base64=False) for text in forms)
             return
-        yield from (Literal(text, name, bounded and text == value, base64=False) for text in spellings(value))
+        yield from (Literal(text, name, bounded and text == value, base64=False) for text in encoded_forms(value))
         yield from (Literal(text, name, bounded=False, base64=True) for text in base64_of(value))
 
     def bounded(self, value: bytes) -> bool | None:
         """Return whether a value needs boundaries around it; None: it is not masked elsewhere at all."""
         lower = value.lower()
-        if len(value) < SHORT or is_common(value) or lower in self.common or not MEANS.search(value):
+        if len(value) < MIN_SECRET_LENGTH or is_common(value) or lower in self.common or not ALPHANUMERIC.search(value):
             return None
         if value.isdigit():
-            return True if len(value) >= SURE_NUMBER else None
-        return value.isalpha() or len(value) < SURE
+            return True if len(value) >= MIN_DIGITS else None
+        return value.isalpha() or len(value) < UNBOUNDED_LENGTH
 
 
 def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
@@ -145,7 +145,7 @@ def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
 
     A quick search comes first, since most texts contain none.
     """
-    hit = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, BETWEEN))}
+    hit = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, INSERTED_CHARACTERS))}
     if not hit:
         return _secrets(text, lookup.short.hits(text))
     found = _secrets(text, lookup.literals.hits(text))
@@ -155,7 +155,7 @@ def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
 
 def _split(text: bytes, literals: Iterable[Literal]) -> Iterator[tuple[Literal, int, int]]:
     """Yield the places of values in `text` that are split by quotes, backslashes or line ends."""
-    between = b"[" + re.escape(BETWEEN) + b"]{0,8}"
+    between = b"[" + re.escape(INSERTED_CHARACTERS) + b"]{0,8}"
     for literal in literals:
         letters = (re.escape(bytes([letter])) for letter in literal.text)
         yield from ((literal, *match.span()) for match in re.finditer(between.join(letters), text))
@@ -170,7 +170,7 @@ def _secret(text: bytes, literal: Literal, begin: int, end: int) -> Secret | Non
         return None
     if literal.base64:  # the characters next to it contain some of its bits
         begin -= bool(BASE64.match(text[max(0, begin - 1) : begin]))
-        tail = BEHIND.match(text, end)
+        tail = BASE64_TAIL.match(text, end)
         end = tail.end() if tail else end
     return Secret(begin, end, literal.name, elsewhere=False, starts=begin)
 

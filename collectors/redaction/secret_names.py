@@ -7,11 +7,11 @@ since the diagnosis needs them.
 
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import looks_generated
 
 # Letters of a name, without separators and in lower case.
-SECRET = when_used(
+SECRET = lazy_compile(
     rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok"
     rb"|(?:private|priv|auth|api|apim|access|shared|secret|encrypt|encryption|decryption|signing|master|session|account|storage"
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
@@ -20,7 +20,7 @@ SECRET = when_used(
     rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
 # Directives of nginx and Apache that pass a request on.
-PASSES_ON = when_used(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
+PROXY_DIRECTIVE = lazy_compile(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
 # A name that ends with one of these describes a secret, but does not hold it.
 HARMLESS_LAST = frozenset(
     b"file files filename path paths dir directory folder script command cmd prompt timeout retransmit retransmits coefficient"
@@ -33,31 +33,33 @@ HARMLESS_LAST = frozenset(
     b" encryption maps query scheme schemes module backend digits program dialog plugin credentialsttl".split()
 )
 # Harmless settings of Apache and systemd, and names that Pacemaker derives from a secret-like resource id.
-HARMLESS_NAME = when_used(
+HARMLESS_NAME = lazy_compile(
     rb"(?:use_|try_)?first_pass|"
     rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|.*(?:fail-count|last-failure)-.*|primitive\..*"
     rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+(?:\.\d+)?"
 )
-WORDS = when_used(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
+WORDS = lazy_compile(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 # A value that means "none", or is a placeholder.
-PLACEHOLDER = when_used(
+PLACEHOLDER = lazy_compile(
     rb"(?i)[*x.-]+|\W{1,3}|<[^>]*>|\[?\(?(?:redacted|hidden|masked|removed|sanitized|not shown|unset|not set|empty|none|null|nil|undef"
     rb"|undefined|true|false|yes|no|on|off|enabled?|disabled?|required|requisite|sufficient|optional|default|string|text|str|int|ask"
     rb"|prompt|changed|invalid|incorrect|expired|wrong|failed|failure|error|ok|unknown|missing|[01]|-?infinity)\)?\]?"
     rb"|(?:files|compat|sss|systemd|ldap|nis|winbind|db)(?:\s+\S+)*|lrm://|\$\{[^}]*\}|\$[A-Z_][A-Z0-9_]*|\$\(.*|%[sd]|%\(\w+\)s|%[A-Z_]+%|\{\{.*|@[A-Z_]+@"
     rb"|\{?(?:s?sha\d{0,3}|s?md5|crypt|argon2|cleartext)\}?"  # how passwords are hashed
 )
-PATH = when_used(rb"(?:file:|<)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
-SYSTEM_PATH = when_used(rb"(?:file:|<)?/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
-SURE_PATH = when_used(rb"^/dev/|\.[a-z]{2,7}$")
-MIXED = when_used(rb"[A-Z][a-z]{1,30}\d|[a-z][A-Z]{1,30}\d")
-URL = when_used(rb"\w{1,10}://")
-NUMBER = when_used(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
-PIN = when_used(rb"(?=.*\d)(?!0x|\d+[,-]\d{1,3}\b)[^\s/]{4,64}")  # not the pin of a chip, nor a list of processors
+PATH = lazy_compile(rb"(?:file:|<)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
+SYSTEM_PATH = lazy_compile(
+    rb"(?:file:|<)?/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+"
+)
+SURE_PATH = lazy_compile(rb"^/dev/|\.[a-z]{2,7}$")
+MIXED = lazy_compile(rb"[A-Z][a-z]{1,30}\d|[a-z][A-Z]{1,30}\d")
+URL = lazy_compile(rb"\w{1,10}://")
+NUMBER = lazy_compile(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
+PIN = lazy_compile(rb"(?=.*\d)(?!0x|\d+[,-]\d{1,3}\b)[^\s/]{4,64}")  # not the pin of a chip, nor a list of processors
 LONG_NUMBER = 6  # digits
-ADDRESS = when_used(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
-OPERATION_KEY = when_used(rb"\S+_[a-z-]+_\d+")
-FINGERPRINT = when_used(rb"(?:SHA\d+|MD5):\S+")
+ADDRESS = lazy_compile(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
+OPERATION_KEY = lazy_compile(rb"\S+_[a-z-]+_\d+")
+FINGERPRINT = lazy_compile(rb"(?:SHA\d+|MD5):\S+")
 
 
 @lru_cache(8192)
@@ -69,7 +71,7 @@ def is_secret_name(name: bytes) -> bool:
     is_named = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
     if not is_named or b"public" in words or HARMLESS_NAME.fullmatch(name):
         return False
-    if PASSES_ON.fullmatch(b"".join(words)) and not name.isupper():
+    if PROXY_DIRECTIVE.fullmatch(b"".join(words)) and not name.isupper():
         return False
     return words[-1] not in HARMLESS_LAST or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
 

@@ -7,7 +7,7 @@ Each regex starts with a literal and only then uses a look-behind, which lets `r
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
 # With the domain of a directory: CORP\ann, ann@corp.example.
@@ -15,7 +15,7 @@ ACCOUNT = rb"((?:[\w-]{1,32}\\{1,2})?" + USER + rb"(?:@[\w.-]{1,253})?)"
 OWNERS = rb"(" + USER + rb"(?::" + USER + rb")?)"
 OPTIONS = rb"(?: -[\w-]{1,30}){0,4}"
 IN_TEXT = tuple(
-    when_used(pattern, re.MULTILINE)
+    lazy_compile(pattern, re.MULTILINE)
     for pattern in (
         rb"By: ha-report \S+, as ([\w.-]{1,64})@",
         rb"for (?:invalid user )?" + ACCOUNT + rb" from \S{1,64} port \d",
@@ -51,9 +51,9 @@ IN_TEXT = tuple(
         rb"setfacl[^\n]{0,40}?[ ,:](?:u|user|g|group):" + ACCOUNT + rb":",
     )
 )  # fmt: skip
-GROUPS = when_used(rb"\) groups=([^\n]{1,2000})")  # of id(1)
-GROUP = when_used(rb"\d\(([^()]{1,64})\)")
-LOGIN = when_used(
+GROUPS = lazy_compile(rb"\) groups=([^\n]{1,2000})")  # of id(1)
+GROUP = lazy_compile(rb"\d\(([^()]{1,64})\)")
+LOGIN = lazy_compile(
     rb"(?:ssh|scp|sftp|rsync|ssh-copy-id) [^\n@|;]{0,200}?(?<![\w.-])(" + USER + rb"@[A-Za-z][\w.-]{0,252})"
 )
 

@@ -8,10 +8,10 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from collectors.redaction.false_positives import is_no_value
-from ha_report.files.safe_regex import when_used
+from collectors.redaction.false_positives import is_false_positive
+from ha_report.files.safe_regex import lazy_compile
 
-MOST = 4096  # anything longer is not a value
+MAX_VALUE_BYTES = 4096  # anything longer is not a value
 NEAR = 400  # bytes before a value, in which a quote may be open
 NEAR_PAIR = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
 
@@ -26,115 +26,123 @@ class ValueSpan(NamedTuple):
 
 # ---- between a name and its value
 
-SEPARATOR = when_used(
+SEPARATOR = lazy_compile(
     rb"""(?P<close>\\{0,3}["']|&quot;)?\]?[ \t]{0,32}(?:\([a-z][a-z0-9]{0,7}\)[ \t]{0,8})?"""
     rb"""(?P<sign>=>|:=|==?|::(?=[ \t])|:(?![:/]))(?P<space>[ \t]{0,64})"""
 )
-ARGUMENT = when_used(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
+ARGUMENT = lazy_compile(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
 # crm_resource -p NAME -v x, crm_attribute -n NAME -U x
-ASSIGNED = when_used(
+ASSIGNED = lazy_compile(
     rb"""["']?[ \t]{1,8}(?:-v|-U|-B|--(?:parameter-value|attr-value|update|update-both))[ \t=]{1,8}(?=[^\s-])"""
 )
-NEXT_LINE = when_used(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break after a colon
-CALLED = when_used(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
-TUPLE = when_used(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
-LISTED = when_used(
+NEXT_LINE = lazy_compile(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break after a colon
+CALLED = lazy_compile(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
+TUPLE = lazy_compile(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
+LISTED = lazy_compile(
     rb"</(?P<tag>\w{1,20})>\s{0,80}<(?P=tag)>(?P<value>[^<>]{1,4096})<"
 )  # <arg>--password</arg><arg>x</arg>
-ESCAPED_ELEMENT = when_used(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
-CHANGED = when_used(rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE)  # Pacemaker's CIB diff
-ELEMENT = when_used(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")
+ESCAPED_ELEMENT = lazy_compile(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
+CHANGED = lazy_compile(
+    rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE
+)  # Pacemaker's CIB diff
+ELEMENT = lazy_compile(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")
 # <property name="password">x</property>, <entry key="password"><value>x</value>, <key>password</key><string>x</string>
-TEXT = when_used(
+TEXT = lazy_compile(
     rb"""(?:["'][^<>]{0,200}>\s{0,80}(?:<value>|<string>)?|</[\w:-]{1,20}>\s{0,80}<(?:string|[\w:-]{0,12}value)>)(?:<!\[CDATA\[)?(?P<value>[^<>\]]{1,4096}?)(?:\]\]>)?</"""
 )
 # The meta-data of an agent: <parameter name="password"> ... <content type="string" default="x"/>
-DEFAULT = when_used(
+DEFAULT = lazy_compile(
     rb"""["'][^<>]{0,200}(?<!/)>(?:[^<]{0,2000}<(?!/?parameter|content)[^<>]{1,200}>){0,8}\s{0,200}<content\b"""
     rb"""[^<>]{0,200}?\bdefault=(?P<quote>["'])(?P<value>[^\n]{0,400}?)(?P=quote)"""
 )
-BY_ID = when_used(rb'"[ \t]+value="(?P<value>[^"<]{1,4096})"[ \t]*/?>')  # cibadmin --modify needs no name
-BELOW = when_used(rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})""")  # name: PASSWORD, value: x
-SET_TO = when_used(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
-STATEMENT = when_used(
+BY_ID = lazy_compile(rb'"[ \t]+value="(?P<value>[^"<]{1,4096})"[ \t]*/?>')  # cibadmin --modify needs no name
+BELOW = lazy_compile(
+    rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})"""
+)  # name: PASSWORD, value: x
+SET_TO = lazy_compile(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
+STATEMENT = lazy_compile(
     rb"""[ \t](?:is|was|string|set to|changed to)[: \t]{1,8}["'`]?(?P<value>[^\s"'`]{4,400}[^\s"'`,.;:)])"""
 )
-DIRECTIVE = when_used(
+DIRECTIVE = lazy_compile(
     rb"""[ \t]{1,64}(?:\d[ \t]|--(?:plaintext|iscrypted)[ \t])?(?:"(?P<dq>[^"\s][^"\n]{0,400})"|'(?P<sq>[^'\s][^'\n]{0,400})'|(?P<bare>[^\s"';=:]{1,400})[ \t]*(?:;|\r?\n|$|[ \t]#))"""
 )
 # A setting that is alone on its line may have any characters in its value, or its value on the next line.
-OWN_LINE = when_used(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
-REST_OF_LINE = when_used(
+OWN_LINE = lazy_compile(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
+REST_OF_LINE = lazy_compile(
     rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:;?[ \t]*(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
     rb"""|[ \t]*\r?\n[ \t]{0,64}"(?P<below>[^"\n]{1,400})";"""
 )
-MEMBER = when_used(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
+MEMBER = lazy_compile(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
-QUOTE = when_used(rb"""(?<!\\)(?:''|""|["'])""")  # doubled quotes are SQL escapes
-RESULT = when_used(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
-ENDS = when_used(rb"[\"']?[ \t]*;")
-ODD_WORD = when_used(rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)")
-AFTER_LOGIN = when_used(rb"\b(?:login|user)[ \t]+\S+[ \t]+(?:\w+-)?$")
-PARAMETER = when_used(
+QUOTE = lazy_compile(rb"""(?<!\\)(?:''|""|["'])""")  # doubled quotes are SQL escapes
+RESULT = lazy_compile(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
+ENDS = lazy_compile(rb"[\"']?[ \t]*;")
+PASSWORD_LIKE_WORD = lazy_compile(
+    rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)"
+)
+AFTER_LOGIN = lazy_compile(rb"\b(?:login|user)[ \t]+\S+[ \t]+(?:\w+-)?$")
+PARAMETER = lazy_compile(
     rb"\b(?:param|meta|utilization|attribute)[ \t][^\n]{1,120}[ \t]set[ \t]+$"
 )  # crm resource param R set NAME x
-BEFORE_SECRET = when_used(
+BEFORE_SECRET = lazy_compile(
     rb"(?:(?:with|using)(?:[ \t]the)?|\buser[ \t]+\S+|(?:set|add)-header|Header[ \t]+(?:always )?(?:set|add)|\bhdr)[ \t]+$"
 )
-QUOTED_AFTER = when_used(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
+QUOTED_AFTER = lazy_compile(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
 
 # ---- values
 
-ESCAPED_QUOTES = when_used(rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)""")
-DOUBLE = when_used(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
-DOUBLED = when_used(rb"''([^'\s][^'\n]{0,400})''")  # quotes inside a string of PostgreSQL
-SINGLE = when_used(rb"'([^'\n]{0,4096})'")
+ESCAPED_QUOTES = lazy_compile(
+    rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)"""
+)
+DOUBLE = lazy_compile(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
+DOUBLED = lazy_compile(rb"''([^'\s][^'\n]{0,400})''")  # quotes inside a string of PostgreSQL
+SINGLE = lazy_compile(rb"'([^'\n]{0,4096})'")
 # A word as a shell reads it, up to what separates arguments, fields of a URL or members of a list.
-WORD = when_used(
+WORD = lazy_compile(
     rb"""(?:[^\s\0"'<>,;&|\\]|[,;&|](?![ \t\r\n\0]|$|[\w.-]{1,64}=|\w)|[,;|&](?=\w)(?![\w.-]{1,64}=)|\\[^\n]"""
     rb"""|"(?:[^"\\\n]|\\[^\n]){0,400}"|'[^'\n]{0,400}'){1,4096}"""
 )
-UNCLOSED = when_used(
+UNCLOSED = lazy_compile(
     rb"""["'](?P<value>[^\s"']{4,400})(?=(?:[ \t][^\n"']{0,400})?(?:\n|\Z))"""
 )  # where a log cut off the rest
-QUOTED_WORDS = when_used(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,20})(?P<quote>["'])""")
-BRACES = when_used(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
-BRACKETS = when_used(rb"\[([^\[\]\"'\s=]{1,400})\]")
-LINE = when_used(rb"[^\r\n\0]{1,4096}")
-COMMENT = when_used(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
-BLOCK = when_used(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?P<indent>[ \t]+)[^\n]*\n?(?:(?P=indent)[^\n]*\n?){0,100})")
+QUOTED_WORDS = lazy_compile(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,20})(?P<quote>["'])""")
+BRACES = lazy_compile(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
+BRACKETS = lazy_compile(rb"\[([^\[\]\"'\s=]{1,400})\]")
+LINE = lazy_compile(rb"[^\r\n\0]{1,4096}")
+COMMENT = lazy_compile(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
+BLOCK = lazy_compile(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?P<indent>[ \t]+)[^\n]*\n?(?:(?P=indent)[^\n]*\n?){0,100})")
 PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
 # ---- pairs: <nvpair name="passwd" value="x"/>, {"name": "passwd", "value": "x"}
 
-NAMED = when_used(
+NAMED = lazy_compile(
     rb"""\b(?:[nN]ame|[kK]ey|k|attribute|attr|attr_name|param|parameter|field|property|label|env|var)\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*"""
     rb"""(?:\\{0,3}["']|&quot;)[\w.:@/-]{0,100}$"""
 )
-VALUE_BEHIND = when_used(
+VALUE_AFTER = lazy_compile(
     rb"""[^<>{}]{0,1000}?\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t\r\n]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>.{0,4096}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')"""
 )
-VALUE_BEFORE = when_used(
+VALUE_BEFORE = lazy_compile(
     rb"""\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>[^<]{0,400}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')[^<>{}]{0,400}$"""
 )
 # Mentions that are not settings: "(owner node ID 1) pass: vote from node01", "registration token: 9f93...".
-NOT_A_SETTING = when_used(rb"\) $|registration $")
+NOT_A_SETTING = lazy_compile(rb"\) $|registration $")
 # A quoted value of an attribute or a member: a brace or an angle bracket in it neither begins nor ends a pair.
-MEMBER_VALUE = when_used(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
+MEMBER_VALUE = lazy_compile(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
 BRACKETS_AS_LETTERS = bytes.maketrans(b"<>{}", b"____")
 QUOTED = ("escaped", "dq", "sq")
 
 
 IN_ELEMENTS = (b'"', b"'", b"<key>", b"<name>", b"<param-name>", b"-name>")
-IN_CALLS = when_used(rb"""\w\(["']$""")
+IN_CALLS = lazy_compile(rb"""\w\(["']$""")
 IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 
-def of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
+def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values that belong to the name at `begin`:`end`."""
-    if is_no_value(text, begin, end):
+    if is_false_positive(text, begin, end):
         return []
-    return [_within_quotes(text, value) for value in _of_name(text, begin, end)]
+    return [_within_quotes(text, value) for value in _candidate_values(text, begin, end)]
 
 
 def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
@@ -154,31 +162,31 @@ def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
     return value
 
 
-def _of_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
+def _candidate_values(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values after the name, or before it."""
     before = text[max(0, begin - 160) : begin]
-    if NAMED.search(before) and (found := _of_pair(text, begin, end)):
+    if NAMED.search(before) and (found := _pair_values(text, begin, end)):
         return found
-    for pattern in _of_place(before):
+    for pattern in _context_patterns(before):
         if found_there := pattern.match(text, end):
             return [_stripped(text, *found_there.span("value"))]
     if IN_CALLS.search(before) and (called := CALLED.match(text, end)):
-        return of_word(text, called.end())
+        return value_at(text, called.end())
     if assigned := ASSIGNED.match(text, end):
-        return of_word(text, assigned.end())
+        return value_at(text, assigned.end())
     separator = SEPARATOR.match(text, end)
     if separator:
-        return _behind(text, before, separator)
+        return _values_after_separator(text, before, separator)
     if before.endswith((b"<", b"</")) or re.search(rb"<[\w-]{1,40}:$", before):
         element = ELEMENT.match(text, end)
         return [_stripped(text, *element.span("value"))] if element else []
     if before.endswith(b"-") or text[begin : begin + 1] == b"-":
         argument = ARGUMENT.match(text, end)
-        return of_word(text, argument.end()) if argument else []
-    return _of_directive(text, before, text[begin:end], end)
+        return value_at(text, argument.end()) if argument else []
+    return _directive_values(text, before, text[begin:end], end)
 
 
-def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
+def _context_patterns(before: bytes) -> Iterator[re.Pattern[bytes]]:
     """Yield the value patterns that apply, given the text before the name."""
     yield CHANGED
     if b"<parameter " in before:
@@ -199,11 +207,11 @@ def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
         yield SET_TO
 
 
-def of_word(text: bytes, begin: int) -> list[ValueSpan]:
+def value_at(text: bytes, begin: int) -> list[ValueSpan]:
     """Return the value that begins at `begin`: quoted, or one word."""
     for pattern, group in ((ESCAPED_QUOTES, "value"), (DOUBLED, 1), (DOUBLE, 1), (SINGLE, 1)):
         found = pattern.match(text, begin)
-        if found and not _goes_on(text, found.end()):
+        if found and not _word_continues(text, found.end()):
             return [ValueSpan(*found.span(group), sure=True)]
     if unclosed := UNCLOSED.match(text, begin):
         return [ValueSpan(*unclosed.span("value"), sure=True)]
@@ -216,21 +224,21 @@ def of_word(text: bytes, begin: int) -> list[ValueSpan]:
     return [ValueSpan(begin, end, sure=False)]
 
 
-def _goes_on(text: bytes, end: int) -> bool:
+def _word_continues(text: bytes, end: int) -> bool:
     """Return whether a word continues after its quotes, as in 'a'"b" and "a"b."""
     return bool(re.match(rb"""[\w"'$\\]""", text[end : end + 1]))
 
 
-def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
+def _values_after_separator(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
     """Return the values after a separator."""
     begin, begins_line = separator.end(), _line_begins(before)
     if separator["close"] and (next_line := NEXT_LINE.match(text, begin)):
-        return of_word(text, next_line.end())
+        return value_at(text, next_line.end())
     first = text[begin : begin + 1]
     if whole := (BRACES if first == b"{" else BRACKETS).match(text, begin):
         return [ValueSpan(*whole.span(1), sure=True)]
     if first == b"{":
-        end = text.find(b"}", begin, begin + MOST)
+        end = text.find(b"}", begin, begin + MAX_VALUE_BYTES)
         return [ValueSpan(*match.span(1), sure=True) for match in MEMBER.finditer(text, begin, max(begin, end))]
     if block := BLOCK.match(text, begin):
         return [_stripped(text, *block.span("value"))] if begins_line else []
@@ -245,7 +253,7 @@ def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Valu
     if NOT_A_SETTING.search(before) and separator["sign"] == b":" and not separator["close"]:
         return []
     sure = bool(separator["sign"] != b":" or separator["close"] or begins_line)
-    words = [value._replace(sure=value.sure or sure) for value in of_word(text, begin)]
+    words = [value._replace(sure=value.sure or sure) for value in value_at(text, begin)]
     return words + _rest_of_quotes(text, before, separator)
 
 
@@ -258,7 +266,7 @@ def _rest_of_quotes(text: bytes, before: bytes, separator: re.Match[bytes]) -> l
     return [] if is_variable else [ValueSpan(*rest.span("value"), sure=True)]
 
 
-def _of_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
+def _pair_values(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the value of the pair that has this name, also where another of its members has a bracket."""
     if found := _value_in_pair(text, begin, end):
         return found
@@ -269,9 +277,9 @@ def _of_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
 
 
 def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
-    found = VALUE_BEHIND.match(text, end)
+    found = VALUE_AFTER.match(text, end)
     if not found:
-        start = max(0, begin - MOST)
+        start = max(0, begin - MAX_VALUE_BYTES)
         # Inside an XML tag, a brace is an ordinary character.
         opening = text.rfind(b"<", start, begin)
         if opening < 0 or text.find(b">", opening, begin) >= 0:
@@ -282,7 +290,7 @@ def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     return [ValueSpan(*found.span(group), sure=True) for group in QUOTED if found[group] is not None]
 
 
-def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[ValueSpan]:
+def _directive_values(text: bytes, before: bytes, name: bytes, end: int) -> list[ValueSpan]:
     """Return the value of `name value`, as drbd.conf, snmpd.conf, netrc and SQL have it, and of `name is value`."""
     statement = STATEMENT.match(text, end)
     if statement and not statement["value"].isalpha():
@@ -290,7 +298,7 @@ def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[Val
     if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
         group = "value" if rest["value"] else "below"
         return [ValueSpan(*rest.span(group), sure=b";" in text[rest.end(group) : rest.end()])]
-    if BEFORE_SECRET.search(before) and (word := _odd_word(text, end)):
+    if BEFORE_SECRET.search(before) and (word := _password_like_word(text, end)):
         return [word]
     found = DIRECTIVE.match(text, end)
     if not found:
@@ -303,9 +311,9 @@ def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[Val
     return []
 
 
-def _odd_word(text: bytes, begin: int) -> ValueSpan | None:
+def _password_like_word(text: bytes, begin: int) -> ValueSpan | None:
     """Return the word after a name in a sentence, if it has digits or signs as passwords do."""
-    found = ODD_WORD.match(text, begin)
+    found = PASSWORD_LIKE_WORD.match(text, begin)
     return ValueSpan(*found.span(1), sure=False) if found else None
 
 
@@ -320,8 +328,8 @@ def _line_begins(before: bytes) -> bool:
 
 
 def _line_end(text: bytes, begin: int) -> int:
-    end = text.find(b"\n", begin, begin + MOST)
-    return end if end >= 0 else min(len(text), begin + MOST)
+    end = text.find(b"\n", begin, begin + MAX_VALUE_BYTES)
+    return end if end >= 0 else min(len(text), begin + MAX_VALUE_BYTES)
 
 
 def _stripped(text: bytes, begin: int, end: int) -> ValueSpan:

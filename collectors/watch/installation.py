@@ -10,7 +10,7 @@ from pathlib import Path
 
 from collectors.collect import this_node
 from collectors.node import ssh
-from collectors.node.receive import harmless
+from collectors.node.receive import escape_controls
 from ha_report.errors import UserError
 
 HOME = Path("/var/lib/ha-report")
@@ -35,13 +35,13 @@ def switch_on(
     settings["then_option"] = shlex.join(["--then", str(then)]) if then else ""
     problems = _on_all(access, nodes, _program("install_watch", settings))
     if not problems:
-        _tell_cluster(ADD)
+        _change_cib(ADD)
     return problems
 
 
 def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:
     """Remove the alert from the CIB, then the agent from all nodes; return the errors by node."""
-    _tell_cluster(REMOVE)
+    _change_cib(REMOVE)
     return _on_all(access, nodes, _program("remove_watch", {}))
 
 
@@ -58,18 +58,18 @@ def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str,
         session.feed(program)
         status, errors = session.end(NODE_LIMIT_S)
         if status == REFUSED:
-            problems[node] = harmless(errors.strip().rpartition("\n")[2])
+            problems[node] = escape_controls(errors.strip().rpartition("\n")[2])
         elif status:
-            problems[node] = harmless(ssh.meaning(errors, status, node, None if local else access))
+            problems[node] = escape_controls(ssh.explain_failure(errors, status, node, None if local else access))
     return problems
 
 
-def _tell_cluster(command: str) -> None:
+def _change_cib(command: str) -> None:
     session = ssh.start(ssh.Access(), None)
     session.feed(f"{command}\n")
     status, errors = session.end(NODE_LIMIT_S)
     if status:
         raise UserError(
-            f"The configuration of the cluster could not be changed: {harmless(errors.strip()) or status}.\n"
+            f"The configuration of the cluster could not be changed: {escape_controls(errors.strip()) or status}.\n"
             "The cluster must be running on this node, with Pacemaker 1.1.15 or later."
         )

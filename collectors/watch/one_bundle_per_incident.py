@@ -8,8 +8,8 @@ from pathlib import Path
 
 from ha_report.files.bundle_format import is_bundle
 
-FOLLOWS_S = 600  # failures within this time of an incident's start belong to it
-KNOWN_S = 24 * 3600  # the same failure within this time is not a new incident
+INCIDENT_WINDOW_S = 600  # failures within this time of an incident's start belong to it
+REPEAT_WINDOW_S = 24 * 3600  # the same failure within this time is not a new incident
 
 
 def begins_incident(state: Path, failure: str, now_s: float) -> bool:
@@ -17,9 +17,9 @@ def begins_incident(state: Path, failure: str, now_s: float) -> bool:
     with state.open("a+", encoding="utf-8") as file:
         fcntl.flock(file, fcntl.LOCK_EX)  # several fail at the same time
         file.seek(0)
-        incident_s, failures = _remembered(file.read())
-        known = {name: time_s for name, time_s in failures.items() if now_s - time_s < KNOWN_S}
-        begins = failure not in known and not 0 <= now_s - incident_s < FOLLOWS_S
+        incident_s, failures = _parse_state(file.read())
+        known = {name: time_s for name, time_s in failures.items() if now_s - time_s < REPEAT_WINDOW_S}
+        begins = failure not in known and not 0 <= now_s - incident_s < INCIDENT_WINDOW_S
         known[failure] = now_s
         file.seek(0)
         file.truncate()
@@ -27,7 +27,7 @@ def begins_incident(state: Path, failure: str, now_s: float) -> bool:
     return begins
 
 
-def _remembered(text: str) -> tuple[float, dict[str, float]]:
+def _parse_state(text: str) -> tuple[float, dict[str, float]]:
     try:
         incident_s, failures = json.loads(text)
         return float(incident_s), {str(name): float(time_s) for name, time_s in failures.items()}

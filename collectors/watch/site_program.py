@@ -12,13 +12,13 @@ from pathlib import Path
 LIMIT_S = 120
 
 
-def objection(program: Path) -> str | None:
+def why_unsafe(program: Path) -> str | None:
     """Return why root may not run a program; None if it may."""
     if not program.is_absolute():
         return f"{program} is not an absolute path"
     if not (program.is_file() and os.access(program, os.X_OK)):
         return f"{program} is not an executable file"
-    for path in _way_to(program):
+    for path in _resolution_chain(program):
         status = path.lstat()
         if status.st_uid:
             return f"{path} does not belong to root"
@@ -27,17 +27,17 @@ def objection(program: Path) -> str | None:
     return None
 
 
-def _way_to(path: Path) -> Iterator[Path]:
+def _resolution_chain(path: Path) -> Iterator[Path]:
     """Yield each directory, link and file involved in resolving an existing path."""
     for part in (*reversed(path.parents), path):
         yield part
         if part.is_symlink():
-            yield from _way_to(part.parent / part.readlink())
+            yield from _resolution_chain(part.parent / part.readlink())
 
 
 def run(program: Path, verdict: str, bundle: Path) -> str | None:
     """Run the program with the verdict on its input; return what went wrong."""
-    if reason := objection(program):
+    if reason := why_unsafe(program):
         return f"{program} was not run: {reason}"
     try:
         status = subprocess.run(  # noqa: S603 - root's own program

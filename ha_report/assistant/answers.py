@@ -5,14 +5,14 @@ from difflib import get_close_matches
 from itertools import accumulate, takewhile
 
 from ha_report.errors import UserError
-from ha_report.files.bundle_format import some_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.bundle_format import first_names
+from ha_report.files.safe_regex import lazy_compile
 from reports.text.control_characters import visible
 
 MAX_ANSWER_LENGTH = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines
 LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: when read directly, and in a list
 BEGIN, END = "<bundle-data>", "</bundle-data>"
-_DATA_TAG = when_used(r"(?i)<(?=\s*/?\s*bundle-data)")
+_DATA_TAG = lazy_compile(r"(?i)<(?=\s*/?\s*bundle-data)")
 _MOST_NAMED = 30
 
 
@@ -24,7 +24,7 @@ def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
     """Return the error for a name that the bundle does not have, with the closest ones first."""
     known = list(dict.fromkeys(names))
     ordered = list(dict.fromkeys((*get_close_matches(given[:SHORT_LINE], known, 5), *known)))
-    choice = f"Use one of: {visible(some_of(ordered, _MOST_NAMED))}." if known else "The bundle names none."
+    choice = f"Use one of: {visible(first_names(ordered, _MOST_NAMED))}." if known else "The bundle names none."
     return BadArgument(f"There is no {what} {cut(given, 100)!r}. {choice}")
 
 

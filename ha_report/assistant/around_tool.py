@@ -9,7 +9,7 @@ from ha_report.assistant.answers import BadArgument, count_fitting, cut, quoted
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
 from ha_report.assistant.text_file import TextFile
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Window
 from ha_report.incident.lines.quotes import is_routine
 from ha_report.knowledge.base import is_harmless
@@ -20,16 +20,16 @@ from parsers.logs.unknown_errors import DAEMONS
 MOST_LINES = 50_000  # in the period
 MAX_SIMILAR_LINES = 3  # lines of a file that differ only in their digits
 _WIDTH = 360  # characters of a line
-_DIGITS = when_used(r"\d+")
+_DIGITS = lazy_compile(r"\d+")
 # What Pacemaker says at the level notice about each transition, whatever is in it.
-_BOOKKEEPING = when_used(
+_BOOKKEEPING = lazy_compile(
     r"State transition |Calculated transition |Transition \d+ \(Complete=|Initiating \w+ operation |Requesting local execution "
     r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
     r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
 )
-_JOB = when_used(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
+_JOB = lazy_compile(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
 # Redundant, since sudo also logs the command.
-_SESSION = when_used(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
+_SESSION = lazy_compile(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
 
 
 class _Line(NamedTuple):

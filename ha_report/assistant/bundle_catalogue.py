@@ -9,7 +9,7 @@ from ha_report.assistant.open_bundle import BundleOptions, OpenBundle, open_bund
 from ha_report.errors import UserError
 from ha_report.fleet.bundle_sources import bundles_at
 from ha_report.masking.input_paths import short_names, shortener
-from ha_report.reading import name_of
+from ha_report.reading import source_base_name
 from reports.text.control_characters import encodable
 
 
@@ -22,9 +22,9 @@ def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str
     found = {source: list(bundles_at(Path(source))) for source in sources}
     folders = [source for source in found if len(found[source]) > 1]
     others = [source for source in found if source not in folders]
-    named = [(name_of(others[0]), others)] if others else []
+    named = [(source_base_name(others[0]), others)] if others else []
     named += [(str(path.relative_to(folder)), [str(path)]) for folder in folders for path in found[folder]]
-    named += [(f"{name_of(folder)}/*", [folder]) for folder in folders]
+    named += [(f"{source_base_name(folder)}/*", [folder]) for folder in folders]
     choices: dict[str, list[str]] = {}
     for number, (name, paths) in enumerate(named, 1):
         shown = f"bundle{number}{'/*' * name.endswith('/*')}" if anonymous else encodable(name)

@@ -7,13 +7,13 @@ from pathlib import PurePosixPath
 from ha_report.assistant.answers import LONG_LINE, BadArgument, count_fitting, cut, paged, quoted
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.text_file import TextFile
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.grouping import grouped
 from reports.text.formatting import count_text
 
 MOST_COMPARED = 5000  # lines: the time for a comparison can grow with their square
-_SCHEDULER_INPUT = when_used(r"(?:^|/)pe-(?:input|warn|error)-\d+")
-_PADDING = when_used(r"(?<=\S) {2,}")  # of the columns in a table
+_SCHEDULER_INPUT = lazy_compile(r"(?:^|/)pe-(?:input|warn|error)-\d+")
+_PADDING = lazy_compile(r"(?<=\S) {2,}")  # of the columns in a table
 _CONTEXT = 2  # lines around a difference
 # Column descriptions for file formats without a header line.
 _LEGENDS = {

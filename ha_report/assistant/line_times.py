@@ -9,7 +9,7 @@ from datetime import datetime, timedelta, timezone
 from functools import cached_property, lru_cache
 
 from ha_report.assistant.text_file import TextFile, TextPage
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Window
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.times import SECOND, instant, microseconds
@@ -22,15 +22,15 @@ _MAX_DISORDER = 60 * SECOND  # by which the lines of a longer log may be out of 
 # Without an event, an incomplete time is resolved to the one nearest to the end of the files minus these offsets.
 _BACK_FOR_YEAR, _BACK_FOR_DAY = timedelta(days=180), timedelta(hours=11)
 _QUARTER_S = 900  # zones differ by multiples of it
-_AFTER_CLOCK = when_used(
+_AFTER_CLOCK = lazy_compile(
     r"(?<![\d:])\d?\d:\d\d:\d\d(?:[.,](?P<fraction>\d{1,6})\d*)?(?: ?(?P<utc>Z|UTC|GMT)\b| ?(?P<hours>[+-][01]\d):?(?P<minutes>[0-5]\d)\b)?"
 )
-_EPOCH = when_used(r"\[?(1\d{9}(?:\.\d+)?)[\]: ]")
-_YEAR = when_used(r"\b(20\d\d)[-/]\d\d[-/]\d\d|\d[- /][A-Z][a-z]{2}[- /](20\d\d)\b")
+_EPOCH = lazy_compile(r"\[?(1\d{9}(?:\.\d+)?)[\]: ]")
+_YEAR = lazy_compile(r"\b(20\d\d)[-/]\d\d[-/]\d\d|\d[- /][A-Z][a-z]{2}[- /](20\d\d)\b")
 # Web servers join the date and the time with a colon.
-_JOINED = when_used(r"(/[A-Z][a-z]{2}/\d{4}):")
+_JOINED = lazy_compile(r"(/[A-Z][a-z]{2}/\d{4}):")
 # Where a collector has put several logs into one file; `systemctl status` describes each unit above its lines.
-_HEADING = when_used(r"==> |[$#] |#==\[|\S \S+\.(?:service|mount|socket|timer)\b| +(?:Loaded|Active): ")
+_HEADING = lazy_compile(r"==> |[$#] |#==\[|\S \S+\.(?:service|mount|socket|timer)\b| +(?:Loaded|Active): ")
 
 
 class LineTimes:

@@ -13,8 +13,8 @@ from collectors.redaction.detect import KEY, MASK, Secret
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
 from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
-from ha_report.files.compression import DAMAGE, is_compressed, opened
-from ha_report.files.destination import new_private
+from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed, open_decompressed
+from ha_report.files.destination import create_private_file
 from ha_report.incident.model.core import InputFile
 from parsers.file_kinds import OWN_REPORT, recognise_file
 from parsers.source_files import FoundFile
@@ -97,20 +97,20 @@ def _unpacked(file: TextFile, path: Path, cleaning: Cleaning, target: Path) -> P
         return path
     limits = cleaning.limits
     most = min(limits.total_bytes, max(limits.ratio_from_bytes, path.stat().st_size * limits.ratio))
-    with new_private(target) as plain:
+    with create_private_file(target) as plain:
         plain.writelines(_blocks(file, path, most))
     return target
 
 
 def _blocks(file: TextFile, path: Path, most: int) -> Iterator[bytes]:
     try:
-        with opened(path) as packed:
+        with open_decompressed(path) as packed:
             while block := packed.read1(BLOCK):
                 if (most := most - len(block)) < 0:
                     file.remarks.append("cut off: it unpacks to more than --unpack-limit allows")
                     return
                 yield block
-    except DAMAGE as problem:
+    except DECOMPRESSION_ERRORS as problem:
         file.remarks.append(f"damaged, and the rest is unreadable: {problem}")
 
 

@@ -13,7 +13,7 @@ from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
 from ha_report.assistant.text_file import TextFile, TextPage
-from ha_report.files.bundle_format import some_of
+from ha_report.files.bundle_format import first_names
 from ha_report.incident.incident import ALL_TIMES, Window
 from parsers.logs.line_headers import fields_of
 
@@ -58,7 +58,7 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     if (end := skip + len(shown)) < len(matches):
         counts = [f"{file.name} {count}" for file, count in Counter(match.file for match in matches).items()]
         remarks.append(f"Cut. Narrow the search, or repeat the call with skip={end}.")
-        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {some_of(counts, _MOST_FILES)}.")
+        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {first_names(counts, _MOST_FILES)}.")
     if repeats.count:
         remarks.append(
             f"{repeats.count:,} repeats in other logs of the same node are left out; `file` searches one log."

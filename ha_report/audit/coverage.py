@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
 from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.diagnosis.investigation.faults.spares.file_contents import other_releases
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -23,7 +23,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 # The agents that needs.sh passes over, as they run no service.
-_WITHOUT_NEEDS = when_used(
+_WITHOUT_NEEDS = lazy_compile(
     r"ocf:(?:pacemaker:|linbit:|heartbeat:(?:IP|LVM|Filesystem|Dummy|Delay|Stateful|Route|symlink))|lsb:/|(?!ocf|lsb|systemd|service)"
 )
 # The tests of ports, addresses and free space read these.

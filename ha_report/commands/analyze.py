@@ -14,12 +14,12 @@ from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
-from ha_report.errors import DestinationInTheWay
-from ha_report.files.destination import refuse_links, write_whole
+from ha_report.errors import DestinationExists
+from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.incident.incident import ALL_TIMES, Window
 from ha_report.incident.requested_window import AskedWindow
 from ha_report.masking.mask import Mask
-from ha_report.reading import name_of, read_incident
+from ha_report.reading import read_incident, source_base_name
 from ha_report.reporting import report_on
 from reports import write_report as reports
 from reports.report_folder import check_destination
@@ -122,7 +122,7 @@ def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
     path = _pseudonym_map_path(dest)
     refuse_links(path)
     if path.exists() and not (force and path.is_file()):
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{path} already exists.\nChoose another directory with -o, or replace it with -Z/--force."
         )
     return Pseudonyms()
@@ -137,7 +137,7 @@ def _pseudonym_map_path(dest: Path) -> Path:
 def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
     """Write the pseudonym map; a failure is returned as a problem, since the report is complete without it."""
     try:
-        write_whole(path, pseudonyms.as_json())
+        write_atomically(path, pseudonyms.as_json())
     except OSError as error:
         return [f"{path}, the list of pseudonyms, could not be written: {error.strerror or error}"]
     if not quiet:
@@ -147,7 +147,7 @@ def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
 
 def default_name(source: str) -> str:
     """Return the default report folder: the source's name without archive suffixes, plus "-report"."""
-    name = name_of(source)
+    name = source_base_name(source)
     for suffix in ARCHIVE_SUFFIXES:
         name = name.removesuffix(suffix)
     return f"{name or 'incident'}-report"

@@ -14,7 +14,7 @@ from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode
+from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.audit import Audit, FenceTrialResult, Trial
@@ -167,9 +167,7 @@ def _writable_page_path(dest: Path, *, force: bool) -> Path:
     page = dest / "audit.html" if dest.is_dir() else dest
     refuse_links(dest, page)
     if page.exists() and not force:
-        raise DestinationInTheWay(
-            f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force."
-        )
+        raise DestinationExists(f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force.")
     return page
 
 

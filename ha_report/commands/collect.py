@@ -15,7 +15,7 @@ from collectors.archives import destination
 from collectors.collect import Gathering
 from collectors.description import description
 from collectors.node.program import program
-from collectors.node.ssh import Access, with_password
+from collectors.node.ssh import Access, askpass_environment
 from collectors.node.stream import StreamLimits
 from collectors.redaction.clean_bundle import Cleaning
 from collectors.redaction.mask_file import Redactor
@@ -115,7 +115,7 @@ def _access(options: Options) -> Iterator[Access]:
         return
     with temporary_folder() as folder:
         password = click.prompt("Password for the nodes", hide_input=True, err=True)
-        yield replace(access, environment=with_password(password, str(folder)))
+        yield replace(access, environment=askpass_environment(password, str(folder)))
 
 
 def _print_plan(job: CollectJob) -> None:
@@ -185,10 +185,10 @@ def _fill_bundle(job: CollectJob, gathering: Gathering, scratch: Path, folder: P
         records = gathering.run(job.wanted, received, meanwhile=_load_finish)
         if all(record.state == bundle_format.UNREACHABLE for record in records):
             _raise_nothing_received(records, is_retry)
-        if job.is_open and gathering.status_came:
-            job.manifest.end = gathering.status_came.astimezone(job.manifest.end.tzinfo)
+        if job.is_open and gathering.status_received_at:
+            job.manifest.end = gathering.status_received_at.astimezone(job.manifest.end.tzinfo)
         if is_retry:
-            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT, bundle_format.MANIFEST))
+            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT_FILES, bundle_format.MANIFEST))
         job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, received, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)

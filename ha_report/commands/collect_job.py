@@ -18,7 +18,7 @@ from ha_report import __version__
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.redact import pseudonym_map_path
-from ha_report.errors import DestinationInTheWay, NotANode, UserError
+from ha_report.errors import DestinationExists, NotANode, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import refuse_links
@@ -71,7 +71,7 @@ def fresh_job(options: Options, access: Access) -> CollectJob:
     if options.anonymize:
         refuse_links(pseudonym_map_path(dest))
     if options.anonymize and pseudonym_map_path(dest).exists():
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{pseudonym_map_path(dest)} already exists.\nMove it, or choose another name for the bundle."
         )
     destination.check(

@@ -41,7 +41,7 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
                 with on_interrupt(raise_interrupt):
                     _report(options, folder, dest, manifest)
         except BaseException as error:
-            for name in destination.REPORT:  # leave no partial report
+            for name in destination.REPORT_FILES:  # leave no partial report
                 (folder / name).unlink(missing_ok=True)
             if packing:
                 packing.drop()
@@ -53,7 +53,7 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
         finally:
             if packing:
                 packing.wait()
-            destination.settle(folder, dest)
+            destination.move_into_place(folder, dest)
         if packing:
             _finish_archive(packing, dest)
             if not options.quiet:

@@ -14,7 +14,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import wants_colour
 from ha_report.diagnosis.engine import findings_of
-from ha_report.errors import DestinationInTheWay
+from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
@@ -100,7 +100,7 @@ def _unused_paths(names: list[Path]) -> list[Path]:
     free = [name for name in names if not name.exists()]
     for name in names:
         if name not in free and not (free and _has_duplicate_marker(name)):
-            raise DestinationInTheWay(
+            raise DestinationExists(
                 f"{name} already exists.\nChoose another name with -o, or replace it with -Z/--force."
             )
     return free

@@ -17,8 +17,8 @@ from ha_report.assistant.open_bundle import BundleOptions
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.errors import DestinationInTheWay
-from ha_report.files.destination import refuse_links, write_whole
+from ha_report.errors import DestinationExists
+from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.fleet.optional_packages import MissingExtra, remedy
 
 PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
@@ -105,11 +105,11 @@ def _refuse_other_file(path: Path) -> None:
         if SCHEMA.encode() in file.read(len(SCHEMA) * 2):
             return
     if path.exists():
-        raise DestinationInTheWay(f"{path} already exists, and is not a list of pseudonyms.\nChoose another name.")
+        raise DestinationExists(f"{path} already exists, and is not a list of pseudonyms.\nChoose another name.")
 
 
 def _write_map(path: Path, text: str) -> None:
     try:
-        write_whole(path, text)
+        write_atomically(path, text)
     except OSError as error:
         print_problems([f"{path}, the list of pseudonyms, could not be written: {error.strerror or error}"])

@@ -15,8 +15,8 @@ from collectors.redaction.clean_bundle import RECORD, Cleaning, files_of
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
-from ha_report.errors import PARTIAL, DestinationInTheWay, NothingToRead, UserError
-from ha_report.files.destination import refuse_links, temporary_folder, write_whole
+from ha_report.errors import PARTIAL, DestinationExists, NothingToRead, UserError
+from ha_report.files.destination import refuse_links, temporary_folder, write_atomically
 from reports.text.control_characters import one_line
 
 OUTPUT_SUFFIXES = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
@@ -74,7 +74,7 @@ def _clean(cleaning: Cleaning, source: Path, out: Path) -> None:
         cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaning.left_out)
         try:
             _write_map(cleaning.pseudonyms, out)
-            pack.pack(folder, out) if suffix else destination.settle(cleaned, out)
+            pack.pack(folder, out) if suffix else destination.move_into_place(cleaned, out)
         except BaseException:
             if cleaning.pseudonyms:
                 with suppress(OSError):  # keep the original error
@@ -135,7 +135,7 @@ def _refuse_empty_or_report(source: Path, root: Path, left_out: Mapping[str, str
         raise _nothing_readable(source, left_out)
     if not names:
         raise NothingToRead(f"{source} contains no files.\nGive a bundle's directory or tar archive.")
-    if names <= {*destination.REPORT}:
+    if names <= {*destination.REPORT_FILES}:
         raise NothingToRead(
             f"{source} is a report, not a bundle.\nRedact the bundle that it was made from, and run ha-report analyze on the result."
         )
@@ -150,7 +150,7 @@ def _refuse_existing_output(out: Path, pseudonyms: Pseudonyms | None) -> None:
     for path in (out, pseudonym_map_path(out)) if pseudonyms else (out,):
         refuse_links(path)
         if path.exists():
-            raise DestinationInTheWay(f"{path} already exists.\nChoose another name.")
+            raise DestinationExists(f"{path} already exists.\nChoose another name.")
 
 
 def pseudonym_map_path(out: Path) -> Path:
@@ -165,7 +165,7 @@ def _archive_suffix(out: Path) -> str:
 
 def _write_map(pseudonyms: Pseudonyms | None, out: Path) -> None:
     if pseudonyms:
-        write_whole(pseudonym_map_path(out), pseudonyms.as_json())
+        write_atomically(pseudonym_map_path(out), pseudonyms.as_json())
 
 
 def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:

@@ -22,7 +22,7 @@ from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_summaries import command_synopsis, generic_text, summary
 from ha_report.errors import CHECK_FAILED, UserError
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.build import build
 from ha_report.incident.incident import Readings
 from ha_report.knowledge.base import daemon_symptoms, symptoms
@@ -33,8 +33,8 @@ from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import rule_texts
 
 _PIPED_WIDTH = 100
-_PLACEHOLDER = when_used(r"'?<([A-Z_0-9]+)>'?")
-_OPTIONAL = when_used(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
+_PLACEHOLDER = lazy_compile(r"'?<([A-Z_0-9]+)>'?")
+_OPTIONAL = lazy_compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})

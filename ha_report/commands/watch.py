@@ -98,7 +98,7 @@ def gather(keep: int, then: Path | None) -> None:
     """
     home = installation.HOME
     failure = sys.stdin.readline(FAILURE_CHARACTERS).strip()
-    if not failure and then and (reason := site_program.objection(then)):
+    if not failure and then and (reason := site_program.why_unsafe(then)):
         raise UserError(reason)
     if (
         not failure

@@ -6,19 +6,19 @@ from functools import cache
 
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 
-_PLACEHOLDER = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
+_PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 # A placeholder that does not follow its noun.
-_BARE_PLACEHOLDER = when_used(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")
+_BARE_PLACEHOLDER = lazy_compile(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")
 _GENERIC_TERMS = {
     "resource": "the resource",
     "node": "the node",
     "nodes": "the nodes",
     "peer": "the peer",
 }
-_DETAILS = when_used(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
+_DETAILS = lazy_compile(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
 
 
 def summary(rule: Rule) -> str:

@@ -31,10 +31,10 @@ REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not co
 # Values of `ItemRecord.problem` that get special treatment.
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
-MOST_NAMED = 6  # files in a sentence
-_HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
+MAX_NAMED = 6  # files in a sentence
+_MAX_HASHED_BYTES = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
 _BLOCK = 1 << 20
-_EDITED = 0.9  # a file that keeps this fraction of its size counts as edited, not truncated
+_MIN_EDITED_RATIO = 0.9  # a file that keeps this fraction of its size counts as edited, not truncated
 
 # State of a node.
 COMPLETE, PARTIAL, UNREACHABLE = "complete", "partial", "unreachable"
@@ -132,13 +132,13 @@ class Manifest:
 
     def missing(self) -> list[str]:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
-        return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_not_found()]
+        return [*(sentence for node in self.nodes for sentence in _missing_messages(node)), *self._logs_not_found()]
 
     def spared(self) -> list[str]:
         """Return a message for each slow node on which optional items were skipped."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
-            f"{node}: skipped {some_of(names[node])}, as the node is slow; a report rarely needs that, and --retry adds it"
+            f"{node}: skipped {first_names(names[node])}, as the node is slow; a report rarely needs that, and --retry adds it"
             for node in names
             if names[node]
         ]
@@ -160,8 +160,8 @@ class Manifest:
             with suppress(OSError, TypeError):
                 if item.sha256 and name in present and (path := folder / name).is_file():
                     size = path.stat().st_size
-                    if size != item.bytes or (size <= _HASHED and sha256_of([path]) != item.sha256):
-                        (shorter if size < item.bytes * _EDITED else edited).append(name)
+                    if size != item.bytes or (size <= _MAX_HASHED_BYTES and sha256_of([path]) != item.sha256):
+                        (shorter if size < item.bytes * _MIN_EDITED_RATIO else edited).append(name)
         return shorter, edited
 
     def cut_files(self) -> list[str]:
@@ -182,21 +182,21 @@ class Manifest:
                 yield f"{path} is on no node"
 
 
-def _missing_of(node: NodeRecord) -> list[str]:
+def _missing_messages(node: NodeRecord) -> list[str]:
     if node.state == UNREACHABLE:
         return [f"{node.name}: not gathered: {node.problem}"]
     lost = [item.name for item in node.items if item.status == FAILED and not item.was_received and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
     words = (
-        [f"{node.name}: not all came: {node.problem}" + (f"; missing: {some_of(lost)}" if lost else "")]
+        [f"{node.name}: not all came: {node.problem}" + (f"; missing: {first_names(lost)}" if lost else "")]
         if node.problem
         else []
     )
     if cut_off:
-        words.append(f"{node.name}: only the newest lines came of {some_of(cut_off)}")
+        words.append(f"{node.name}: only the newest lines came of {first_names(cut_off)}")
     if refused := [item.name for item in node.refused()]:
         first = sorted(refused, key=lambda name: (name not in ("logs", "cib.xml", "crm_mon.txt"), name))
-        words.append(f"{node.name}: only root may read {some_of(first)}")
+        words.append(f"{node.name}: only root may read {first_names(first)}")
     for status, what in (
         (TIMED_OUT, "took too long (see --item-timeout)"),
         (TRUNCATED, "is cut at its size limit"),
@@ -208,10 +208,10 @@ def _missing_of(node: NodeRecord) -> list[str]:
     paths: dict[str, list[str]] = {}
     for file in node.left_out:
         paths.setdefault(file["why"], []).append(file["path"])
-    return [*words, *(f"{node.name}: left out {some_of(paths[why])}: {why}" for why in paths)]
+    return [*words, *(f"{node.name}: left out {first_names(paths[why])}: {why}" for why in paths)]
 
 
-def some_of(names: Sequence[str], limit: int = MOST_NAMED) -> str:
+def first_names(names: Sequence[str], limit: int = MAX_NAMED) -> str:
     """Join the first names with commas, adding "and N more" for the rest."""
     return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")
 
@@ -254,12 +254,12 @@ def _manifest(content: dict[str, Any]) -> Manifest:
 
 
 def _node_record(row: dict[str, Any]) -> NodeRecord:
-    node = NodeRecord(**_known(NodeRecord, row))
-    node.items = [ItemRecord(**_known(ItemRecord, item)) for item in row["items"]]
+    node = NodeRecord(**_known_fields(NodeRecord, row))
+    node.items = [ItemRecord(**_known_fields(ItemRecord, item)) for item in row["items"]]
     return node
 
 
-def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
+def _known_fields(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
     """Return the fields that this version knows; later versions may write more."""
     names = {entry.name for entry in fields(row_type)}
     return {name: value for name, value in row.items() if name in names}

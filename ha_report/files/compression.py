@@ -21,16 +21,16 @@ from ha_report.processes import cores
 _STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
-_LARGE = 1 << 18  # compressed size from which the fast decoder pays off
+_FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
 _BUFFER = 1 << 15  # bytes; larger reads bypass the buffer
-_SKIPPED = 1 << 17  # bytes at a time
-AT_ONCE = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
+_SEEK_CHUNK = 1 << 17  # bytes at a time
+DECODE_CHUNK = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
 # Minimum and maximum threads for bzip2.  A single thread returns blocks before verifying their checksums; with a
 # decompression bomb, each thread holds up to 100 MB.
 _THREADS = 2, 4
 MAGIC_BYTES = 6  # enough to detect the format
 
-DAMAGE = (EOFError, OSError)  # what a damaged or truncated stream raises, whichever decoder reads it
+DECOMPRESSION_ERRORS = (EOFError, OSError)  # what a damaged or truncated stream raises, whichever decoder reads it
 
 
 def compression_of(head: bytes) -> str | None:
@@ -50,7 +50,7 @@ class DecompressedStream(io.BufferedReader):
     """A stream of a compressed file's content; with `fast`, a fast decoder is tried first."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
-        self._decoding = _Decoding(file, kind, fast=fast)
+        self._decoding = _FallbackDecoder(file, kind, fast=fast)
         self._damage: Exception | None = None
         super().__init__(self._decoding, _BUFFER)
 
@@ -87,12 +87,12 @@ def decompressed(file: BinaryIO, *, whole: bool = True) -> io.BufferedReader:
 
 def _is_large(file: BinaryIO) -> bool:
     with suppress(OSError, AttributeError):  # the stream has no file descriptor
-        return os.fstat(file.fileno()).st_size >= _LARGE
+        return os.fstat(file.fileno()).st_size >= _FAST_DECODER_MIN_BYTES
     return False
 
 
 @contextmanager
-def opened(path: Path, *, whole: bool = True) -> Iterator[io.BufferedReader]:
+def open_decompressed(path: Path, *, whole: bool = True) -> Iterator[io.BufferedReader]:
     """Open a file and yield its decompressed content as a stream; see `decompressed` for `whole`."""
     with path.open("rb") as file, decompressed(file, whole=whole) as plain:
         yield plain
@@ -124,7 +124,7 @@ def _fast_decoder(kind: str, file: BinaryIO) -> Any:
     return _Bzip2(file)
 
 
-class _Decoding(io.RawIOBase):
+class _FallbackDecoder(io.RawIOBase):
     """A raw stream that uses the fast decoder, if any, and falls back to the standard one."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
@@ -154,7 +154,9 @@ class _Decoding(io.RawIOBase):
             raise io.UnsupportedOperation("from where its contents begin only")
         if offset < self._position:
             self._rewind()
-        while self._position < offset and self.readinto(memoryview(bytearray(min(offset - self._position, _SKIPPED)))):
+        while self._position < offset and self.readinto(
+            memoryview(bytearray(min(offset - self._position, _SEEK_CHUNK)))
+        ):
             pass
         return self._position
 
@@ -185,8 +187,8 @@ class _Decoding(io.RawIOBase):
     def _read_standard(self, buffer: Any) -> int:
         try:
             self._decoder = self._decoder or _standard_decoder(self._kind, self._file)
-            return cast("int", self._decoder.readinto1(memoryview(buffer)[:AT_ONCE]))
-        except (*DAMAGE, MemoryError):
+            return cast("int", self._decoder.readinto1(memoryview(buffer)[:DECODE_CHUNK]))
+        except (*DECOMPRESSION_ERRORS, MemoryError):
             raise
         except Exception as problem:  # each decoder has a different exception class
             raise OSError(str(problem)) from problem

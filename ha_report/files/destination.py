@@ -8,14 +8,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp, mkstemp
 from typing import BinaryIO
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 
 # Constants of Linux's renameat2(2), and the errors of kernels and file systems that do not support it.
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
 CANNOT_EXCHANGE = (errno.EINVAL, errno.ENOSYS, errno.EOPNOTSUPP)
 
 
-class DestinationIsALink(DestinationInTheWay):
+class DestinationIsALink(DestinationExists):
     """DEST is a symbolic link, whose target another user may control.  Exit status 2, as for a usage error."""
 
     exit_code = 2
@@ -55,19 +55,19 @@ def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
         yield Path(name)
 
 
-def new_private(path: Path) -> BinaryIO:
+def create_private_file(path: Path) -> BinaryIO:
     """Open a new file that only its owner may read."""
     return os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600), "wb")
 
 
 def write_private(path: Path, text: str | Iterable[str]) -> None:
     """Write a text, or a sequence of chunks, to a new file that only its owner may read."""
-    with new_private(path) as file:
+    with create_private_file(path) as file:
         file.writelines(map(str.encode, [text] if isinstance(text, str) else text))
 
 
 @contextmanager
-def drafted(path: Path) -> Iterator[BinaryIO]:
+def atomic_file(path: Path) -> Iterator[BinaryIO]:
     """Yield a private temporary file that replaces `path` on success; on an error, `path` is unchanged."""
     descriptor, name = mkstemp(prefix=".ha-report-", dir=path.parent)
     try:
@@ -80,9 +80,9 @@ def drafted(path: Path) -> Iterator[BinaryIO]:
         raise
 
 
-def write_whole(path: Path, text: str) -> None:
+def write_atomically(path: Path, text: str) -> None:
     """Write a text atomically; raises OSError."""
-    with drafted(path) as file:
+    with atomic_file(path) as file:
         file.write(text.encode())
 
 
@@ -90,7 +90,7 @@ def write_page(page: Path, text: str) -> None:
     """Write the output file named by -o, creating its parent directories; raises UserError."""
     try:
         page.parent.mkdir(parents=True, exist_ok=True)
-        write_whole(page, text)
+        write_atomically(page, text)
     except OSError as error:
         raise UserError(f"{page} could not be written: {error.strerror}.\nChoose another name with -o.") from error
 
@@ -101,11 +101,11 @@ def exchange(new: Path, old: Path) -> None:
     On OSError both are unchanged, unless the rollback of a non-atomic swap fails too; then `old` is left in a hidden
     sibling directory.
     """
-    if not _exchanged_at_once(new, old):
+    if not _try_atomic_exchange(new, old):
         exchange_in_steps(new, old)
 
 
-def _exchanged_at_once(new: Path, old: Path) -> bool:
+def _try_atomic_exchange(new: Path, old: Path) -> bool:
     import ctypes  # noqa: PLC0415 - only where an earlier result is replaced
 
     library = ctypes.CDLL(None, use_errno=True)

@@ -3,8 +3,8 @@
 from bisect import bisect_right
 from dataclasses import dataclass, field
 
-LONGEST = 8000  # enough for a quote of 2,000 characters in UTF-8
-_PIECE = 1 << 14  # a new chunk starts at this size; a lookup splits one chunk into lines
+MAX_KEPT_LINE_BYTES = 8000  # enough for a quote of 2,000 characters in UTF-8
+_CHUNK_BYTES = 1 << 14  # a new chunk starts at this size; a lookup splits one chunk into lines
 
 
 @dataclass
@@ -25,8 +25,8 @@ class KeptLines:
         Return the number of bytes stored.  `overlong` means that a line exceeds MAX_KEPT_LINE_BYTES.
         """
         if overlong:
-            lines = b"\n".join(line[:LONGEST] for line in lines.split(b"\n"))
-        if not self._chunks or first != self._next_line or len(self._chunks[-1]) >= _PIECE:
+            lines = b"\n".join(line[:MAX_KEPT_LINE_BYTES] for line in lines.split(b"\n"))
+        if not self._chunks or first != self._next_line or len(self._chunks[-1]) >= _CHUNK_BYTES:
             self._first_lines.append(first)
             self._chunks.append(bytearray())
         self._chunks[-1] += lines

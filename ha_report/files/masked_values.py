@@ -8,9 +8,9 @@ the run.
 
 from collections.abc import Iterable
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-MASKED = when_used(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
+MASKED = lazy_compile(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
 
 
 def are_comparable(texts: Iterable[str]) -> bool:

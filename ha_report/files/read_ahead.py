@@ -15,11 +15,11 @@ from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compres
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
-_BLOCK_BYTES, _MOST_BLOCKS = 1 << 20, 32
+_BLOCK_BYTES, _MAX_BLOCKS = 1 << 20, 32
 _started: dict[Path, "ReadAhead"] = {}
 
 
-class _LargeSteps(io.FileIO):
+class _LargeReadFile(io.FileIO):
     def read(self, _size: int | None = -1, /) -> bytes:
         return super().read(_STEP_BYTES)
 
@@ -28,7 +28,7 @@ class ReadAhead:
     """The content of an xz file; a decoder error is raised only after all earlier data has been read."""
 
     def __init__(self, path: Path) -> None:
-        self._blocks: Queue[tuple[bytes, int] | Exception] = Queue(_MOST_BLOCKS)
+        self._blocks: Queue[tuple[bytes, int] | Exception] = Queue(_MAX_BLOCKS)
         self._block, self._packed = io.BytesIO(), 0
         self._is_finished = False
         self._thread = threading.Thread(target=self._decode, args=(path,), daemon=True)
@@ -60,7 +60,7 @@ class ReadAhead:
 
     def _decode(self, path: Path) -> None:
         try:
-            with _LargeSteps(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
+            with _LargeReadFile(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
                 while not self._is_finished and (data := stream.read1(_BLOCK_BYTES)):
                     self._blocks.put((data, stream.packed()))
             self._blocks.put((b"", path.stat().st_size))

@@ -2,10 +2,10 @@
 
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_SUFFIX = when_used(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
-_COUNT = when_used(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file
+_SUFFIX = lazy_compile(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
+_COUNT = lazy_compile(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file
 
 
 def unrotated(name: str) -> str:

@@ -11,12 +11,12 @@ _FLAGS = re.compile(r"\(\?[a-zA-Z]+\)")
 _OPENING = re.compile(r"\((?:\?:|\?P<\w+>|(?!\?))")  # of a group, and not of a look-around or flags
 _OPTIONAL = re.compile(r"[?*]|\{0*[,}]")
 # One token: an escape, a character class, a run of literal characters, or a metacharacter.
-_PIECES = re.compile(
+_TOKEN = re.compile(
     r"\\(?:x..|u.{4}|U.{8}|N\{.*?\}|\d{1,3}|.)|\[\^?\]?(?:[^\]\\]|\\.)*\]|[^\\\[(){}|?*+.^$]+|.", re.DOTALL
 )
 
 
-def from_run_start(regex: str) -> str:
+def anchor_leading_runs(regex: str) -> str:
     """Add a look-behind, so that a leading repeated character class is tried only at the start of a run.
 
     The result of a search is unchanged, since the leftmost match starts there anyway.  But a crafted run of 100,000
@@ -33,7 +33,7 @@ def _alternatives(regex: str) -> list[str]:
     if "|" not in regex:
         return [regex]
     found, depth = [""], 0
-    for piece in _PIECES.findall(regex):
+    for piece in _TOKEN.findall(regex):
         depth += (piece == "(") - (piece == ")")
         if piece == "|" and depth == 0:
             found.append("")
@@ -49,14 +49,14 @@ def needed(regex: str) -> tuple[str, ...]:
     """
     if _FLAGS.match(regex):  # flags such as "(?i)" change what a literal matches
         return ("",)
-    return tuple(max(_plain_runs(alternative), key=len) for alternative in _alternatives(regex))
+    return tuple(max(_literal_runs(alternative), key=len) for alternative in _alternatives(regex))
 
 
-def always_has(regex: str, texts: Collection[str]) -> bool:
+def always_contains(regex: str, texts: Collection[str]) -> bool:
     """Return whether every match of `regex` provably contains one of `texts`."""
     return not _FLAGS.match(regex) and all(
-        any(text in run for run in _plain_runs(alternative) for text in texts)
-        or any(always_has(group, texts) for group in _required_groups(alternative))
+        any(text in run for run in _literal_runs(alternative) for text in texts)
+        or any(always_contains(group, texts) for group in _required_groups(alternative))
         for alternative in _alternatives(regex)
     )
 
@@ -64,7 +64,7 @@ def always_has(regex: str, texts: Collection[str]) -> bool:
 def _required_groups(regex: str) -> Iterator[str]:
     """Yield the content of each top-level group that is not optional."""
     depth = begin = 0
-    for piece in _PIECES.finditer(regex):
+    for piece in _TOKEN.finditer(regex):
         begin = begin if depth else piece.start()
         depth += (piece[0] == "(") - (piece[0] == ")")
         if piece[0] == ")" and not depth and not _OPTIONAL.match(regex, piece.end()):
@@ -72,10 +72,10 @@ def _required_groups(regex: str) -> Iterator[str]:
             yield from (regex[opening.end() : piece.start()],) if opening else ()
 
 
-def _plain_runs(regex: str) -> list[str]:
+def _literal_runs(regex: str) -> list[str]:
     """Return the mandatory literal runs outside groups."""
     runs, depth = [""], 0
-    for piece in _PIECES.findall(regex):
+    for piece in _TOKEN.findall(regex):
         if piece in "?*{":  # the preceding character may be optional
             runs[-1] = runs[-1][:-1]
         depth += (piece in "({") - (piece in ")}")
@@ -86,7 +86,7 @@ def _plain_runs(regex: str) -> list[str]:
     return runs
 
 
-class _WhenUsed:
+class _LazyPattern:
     """A proxy for `re.Pattern` that compiles the regex on first use."""
 
     def __init__(self, regex: str | bytes, flags: int) -> None:
@@ -105,9 +105,9 @@ class _WhenUsed:
         return value
 
 
-def when_used(regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
+def lazy_compile(regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Compile `regex` on first use.
 
     Compiling takes about 0.3 ms per regex, and a bundle needs only a few of them.
     """
-    return cast("re.Pattern[AnyStr]", _WhenUsed(regex, flags))
+    return cast("re.Pattern[AnyStr]", _LazyPattern(regex, flags))

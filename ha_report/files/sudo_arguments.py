@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 Span = tuple[int, int]
 
@@ -15,24 +15,24 @@ _ACTIONS = frozenset(
     "start stop restart reload force-reload graceful graceful-stop quit shutdown kill destroy status enable disable"
     " promote demote suspend resume pause monitor validate-all meta-data".split()
 )
-_WORD = when_used(r"[^ \t\r]+")
-_OPTION = when_used(r"-[A-Za-z0-9]?$|--[a-z][a-z-]{0,40}(?:=|$)")
-_NAME = when_used(r"[a-z][a-z0-9_.@-]{0,63}")  # of a container, a guest or a service
-_PATH = when_used(r"/[\w./@+*-]*")
-_PIECE = when_used(r"[A-Za-z0-9+]{4,}")
-_CHANGE_OF_KIND = when_used(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
+_WORD = lazy_compile(r"[^ \t\r]+")
+_OPTION = lazy_compile(r"-[A-Za-z0-9]?$|--[a-z][a-z-]{0,40}(?:=|$)")
+_NAME = lazy_compile(r"[a-z][a-z0-9_.@-]{0,63}")  # of a container, a guest or a service
+_PATH = lazy_compile(r"/[\w./@+*-]*")
+_BASE64_RUN = lazy_compile(r"[A-Za-z0-9+]{4,}")
+_CHARACTER_CLASS_CHANGE = lazy_compile(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
 # Subcommands of known programs that take keys or an environment.
-_TAKES_KEYS = when_used(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
+_TAKES_KEYS = lazy_compile(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
 # Wrappers that just run the command after them.
-_WRAPPER = when_used(
+_WRAPPER = lazy_compile(
     r"(?:\S*/)?(?:timeout [\d.]{1,9}[smhd]?|nice(?: -n -?\d\d?)?|nohup|setsid) (?=[/a-z][\w./-]*(?: |$))"
 )
 # In the arguments of known programs: the query of a URL, a value in XML, and a value that may have been generated.
-_VALUE = when_used(
+_VALUE = lazy_compile(
     r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
 )
 # Shell patterns for the base names of programs whose arguments are kept.
-WITH_ARGUMENTS = tuple(
+PROGRAMS_WITH_SAFE_ARGUMENTS = tuple(
     (
         "crm crm_* crmadmin cibadmin pcs attrd_updater stonith_admin corosync* pacemaker* sbd booth geostore hb_* dlm_tool"
         " systemctl service rc-service invoke-rc.d update-rc.d chkconfig kill pkill killall reboot shutdown poweroff halt"
@@ -42,14 +42,14 @@ WITH_ARGUMENTS = tuple(
     ).split()
 )
 # File utilities, whose arguments are modes, owners and paths, and are kept too.
-ON_FILES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp install ln truncate touch".split())
+FILE_UTILITIES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp install ln truncate touch".split())
 LEFT_OUT = "..."  # replaces private arguments
 
 
 def looks_generated(word: str) -> bool:
     """Return whether a word or a path mixes capitals, small letters and digits as passwords and base64 do."""
-    for piece in _PIECE.findall(word):
-        changes = len(_CHANGE_OF_KIND.findall(piece)) if piece not in (piece.lower(), piece.upper()) else 0
+    for piece in _BASE64_RUN.findall(word):
+        changes = len(_CHARACTER_CLASS_CHANGE.findall(piece)) if piece not in (piece.lower(), piece.upper()) else 0
         if changes > (len(piece) / 4 if piece.isalpha() else 1):  # IPaddr2 and SAPHanaTopology are names
             return True
     return False
@@ -71,11 +71,11 @@ def private_arguments(command: str) -> tuple[Span, ...]:
     path, _, arguments = command[begin:].partition(" ")
     program, first = path.rpartition("/")[2], begin + len(path) + 1
     if keyed := _TAKES_KEYS.match(f"{program} {arguments}"):
-        return tuple(_all_but_actions(command, first - 1 - len(program) + keyed.end()))
+        return tuple(_private_spans(command, first - 1 - len(program) + keyed.end()))
     if _is_known(program):
         values = _VALUE.finditer(command, first)
         return tuple(found.span(found.lastindex or 0) for found in values if _is_private_value(found["any"]))
-    return tuple(_all_but_actions(command, first))
+    return tuple(_private_spans(command, first))
 
 
 def keeps_arguments(command: str) -> bool:
@@ -90,10 +90,10 @@ def _is_private_value(value: str | None) -> bool:
 
 @lru_cache(maxsize=256)
 def _is_known(program: str) -> bool:
-    return program in ON_FILES or any(fnmatchcase(program, pattern) for pattern in WITH_ARGUMENTS)
+    return program in FILE_UTILITIES or any(fnmatchcase(program, pattern) for pattern in PROGRAMS_WITH_SAFE_ARGUMENTS)
 
 
-def _all_but_actions(command: str, first: int) -> Iterator[Span]:
+def _private_spans(command: str, first: int) -> Iterator[Span]:
     """Yield the spans from offset `first` on, except paths, option names, and actions with their targets."""
     words = list(_WORD.finditer(command, first))
     kept = _kept_lengths([word[0] for word in words])

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report import __version__
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.fleet.bundle_sources import BundleDigest
 from ha_report.fleet.index_layout import folder_name
 from ha_report.fleet.tables import (
@@ -34,7 +34,7 @@ DEFAULT_CLUSTER_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster"
 MOST_NODES = 4  # in the label of a cluster without a name
 LONGEST_LABEL = 200  # bytes of a folder name; most file systems allow 255
 _LONGEST_REASON = 120  # characters of a reason; the rest is mostly about one cluster
-_ADDRESSES_AND_NUMBERS = when_used(
+_ADDRESSES_AND_NUMBERS = lazy_compile(
     r"(?P<ADDRESS>\b\d{1,3}(?:\.\d{1,3}){3}\b(?:/\d+)?|(?<![\w:])(?:[0-9a-f]{0,4}:){2,7}[0-9a-f]{0,4}(?![\w:]))"
     r"|(?P<HEX>\b0x[0-9a-f]+\b|\b[0-9a-f]{8,}\b)"
     r"|(?P<N>\d+)",

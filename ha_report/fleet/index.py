@@ -14,7 +14,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import exchange
 from ha_report.fleet.bundle_analysis import AnalysedBundle
 from ha_report.fleet.bundle_sources import FoundBundle
@@ -139,7 +139,7 @@ def opened_for_writing(folder: Path) -> Iterator[Index]:
 
 def _prepare(folder: Path) -> None:
     if folder.exists() and not folder.is_dir():
-        raise DestinationInTheWay(f"{folder} is a file.\nAn index is a folder: choose another name.")
+        raise DestinationExists(f"{folder} is a file.\nAn index is a folder: choose another name.")
     try:
         if not folder.exists() or not any(folder.iterdir()):
             # It quotes logs, which may hold secrets: only the user may look into it.

@@ -6,7 +6,7 @@ import tempfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import NoScratch, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.query import Filters
@@ -50,11 +50,9 @@ def check_destination(dest: Path, *, force: bool) -> None:
     if not dest.exists() or (dest.is_dir() and not any(dest.iterdir())):
         return
     if not dest.is_dir() or not is_fleet_report(dest / MARKER):
-        raise DestinationInTheWay(
-            f"{dest} is no page of a fleet, so it is not replaced.\nChoose another folder with -o."
-        )
+        raise DestinationExists(f"{dest} is no page of a fleet, so it is not replaced.\nChoose another folder with -o.")
     if not force:
-        raise DestinationInTheWay(
+        raise DestinationExists(
             f"{dest} holds a page already.\nChoose another folder with -o, or replace that one with -Z/--force."
         )
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import CLONES, primitives_in, resource_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, Readings
 from ha_report.incident.model.configuration import Configuration
 from ha_report.incident.model.core import ResourceState, Snapshot, base_name
 
-_ADDRESS = when_used(r"[\d.:]+")
+_ADDRESS = lazy_compile(r"[\d.:]+")
 
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import known_issues
 from ha_report.knowledge.model import Affected, KnownIssue
 
@@ -16,7 +16,7 @@ from ha_report.knowledge.model import Affected, KnownIssue
 _PROGRAMS = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
 _MAX_DIGITS = 9  # per component of a version
 _MAX_COMPONENTS = 4  # pcs has releases such as 0.11.3.1
-_PACKAGE_RELEASE = when_used(r"[-+~](?!rc)\w*\d")
+_PACKAGE_RELEASE = lazy_compile(r"[-+~](?!rc)\w*\d")
 
 
 def program_of(package: str) -> str:

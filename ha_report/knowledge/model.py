@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from ha_report.files.safe_regex import from_run_start, needed, when_used
+from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile, needed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
 
@@ -39,7 +39,7 @@ _ALIASES = {
     ),
 }  # fmt: skip
 _CONFIGURING_ADVICE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")
-_PLACEHOLDER = when_used(r"\{(\w+)")
+_PLACEHOLDER = lazy_compile(r"\{(\w+)")
 
 
 @dataclass(eq=False)  # compared by identity; not frozen, as frozen rows are several times slower to create
@@ -61,7 +61,7 @@ class Pattern:
     @cached_property
     def compiled(self) -> re.Pattern[str]:
         """`regex`, compiled at its first use: most rows are never needed, and all together take a third of a second."""
-        return re.compile(from_run_start(self.regex))
+        return re.compile(anchor_leading_runs(self.regex))
 
     @cached_property
     def required_literals(self) -> tuple[str, ...]:
@@ -118,7 +118,7 @@ class CandidateCause:
     @cached_property
     def pattern(self) -> re.Pattern[str]:
         """Return `words` as a compiled expression."""
-        return re.compile(from_run_start(self.words))
+        return re.compile(anchor_leading_runs(self.words))
 
 
 @dataclass(eq=False)  # compared by identity; not frozen, as frozen rows are several times slower to create
@@ -259,7 +259,7 @@ class Symptom:
     @cached_property
     def pattern(self) -> re.Pattern[str]:
         """Return `regex` as a compiled expression."""
-        return re.compile(from_run_start(self.regex))
+        return re.compile(anchor_leading_runs(self.regex))
 
     def search(self, text: str) -> re.Match[str] | None:
         """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""

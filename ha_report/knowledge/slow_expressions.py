@@ -6,13 +6,13 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 FILLERS = ("a", "a_", "1", "a ", "a/", "/", "[", "/dev/", "external/", "fence_")
 _SIZE = 8000  # characters: more than rules look at
 _SUSPICIOUS_S = 0.06  # CPU time; only slower searches are measured again
 _GIVE_UP_S = 3.0  # the time of "(a+)+b" doubles with each character
-_WORDS = when_used(r"[A-Za-z/][A-Za-z '/:-]{3,}")
+_WORDS = lazy_compile(r"[A-Za-z/][A-Za-z '/:-]{3,}")
 CraftedLine = tuple[str, str, str]  # its beginning, what is repeated, and its end
 
 

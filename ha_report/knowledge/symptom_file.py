@@ -6,7 +6,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.files.safe_regex import always_has, from_run_start, needed, when_used
+from ha_report.files.safe_regex import always_contains, anchor_leading_runs, lazy_compile, needed
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
 from ha_report.knowledge.schema import Place, schema_violations, suggestion
@@ -43,13 +43,13 @@ _KEYS = {
     "event": frozenset("severity candidates values beside_status succeeded of_itself".split()),
 }
 _SHORTEST_ANCHOR = 3
-_LINE_END = when_used(r"\r\r?\n|\r|\n")  # terminals and transfers leave carriage returns that TOML does not allow
-_CODE_FENCE = when_used(r"\s*(?:`{3,}|~{3,})\w*\s*")
-_ROW = when_used(r"\s*\[\[\s*symptom\s*\]\]")
-_CANDIDATE = when_used(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
-_POSITION = when_used(r" \(at (?:line (\d+), column \d+|end of document)\)$")
-_QUOTED = when_used(r"""\\.|'([^']*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`""")
-_PLACEHOLDER = when_used(r"\{\w+[|}]")
+_LINE_END = lazy_compile(r"\r\r?\n|\r|\n")  # terminals and transfers leave carriage returns that TOML does not allow
+_CODE_FENCE = lazy_compile(r"\s*(?:`{3,}|~{3,})\w*\s*")
+_ROW = lazy_compile(r"\s*\[\[\s*symptom\s*\]\]")
+_CANDIDATE = lazy_compile(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
+_POSITION = lazy_compile(r" \(at (?:line (\d+), column \d+|end of document)\)$")
+_QUOTED = lazy_compile(r"""\\.|'([^']*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`""")
+_PLACEHOLDER = lazy_compile(r"\{\w+[|}]")
 
 
 class Remark(NamedTuple):
@@ -177,14 +177,14 @@ def _regex_mistakes(row: Table) -> Iterator[tuple[Place, str]]:
     for key in ("system_log", "similar", "changed_by", "regex"):
         try:
             re.compile(row.get(key, ""))
-            groups = re.compile(from_run_start(row.get(key, ""))).groupindex
+            groups = re.compile(anchor_leading_runs(row.get(key, ""))).groupindex
         except (re.error, OverflowError, FutureWarning) as problem:
             yield (key,), f"{key} is not a regular expression: {problem}"
             return
     if "stated_in" in row and row["stated_in"] not in groups:
         yield ("stated_in",), f"regex has no group {row['stated_in']}"
     anchors = _anchors(row)
-    if "anchors" in row and not always_has(row["regex"], anchors):
+    if "anchors" in row and not always_contains(row["regex"], anchors):
         yield ("anchors",), "regex can match a message that has none of the anchors"
     elif any(len(anchor) < _SHORTEST_ANCHOR for anchor in anchors):
         yield ("regex",), "each alternative of regex needs literal text outside groups, without (?i); or give anchors"
@@ -207,7 +207,7 @@ def _candidate_list_mistakes(row: Table, *, any_advice: bool) -> Iterator[tuple[
 def _candidate_mistakes(candidate: Table) -> Iterator[tuple[Place, str]]:
     try:
         re.compile(candidate.get("words", ""))
-        re.compile(from_run_start(candidate.get("words", "")))
+        re.compile(anchor_leading_runs(candidate.get("words", "")))
     except (re.error, OverflowError, FutureWarning) as problem:
         yield ("words",), f"words is not a regular expression: {problem}"
     deciders = candidate.keys() & {"words", "test"}

@@ -7,13 +7,13 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 DATA = Path(__file__).with_name("data")
 INDEX = DATA.with_name("index.json")
 Table = Mapping[str, Any]
 _FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
-_POSITION = when_used(r" \(at line (\d+), column (\d+)\)$")
+_POSITION = lazy_compile(r" \(at line (\d+), column (\d+)\)$")
 
 
 def parse_toml(text: str) -> dict[str, Any]:

@@ -14,20 +14,20 @@ def short_names(sources: Collection[str]) -> dict[str, str]:
     parts = {source: _parts(source) for source in sources}
     endings = Counter(names[start:] for names in set(parts.values()) for start in range(len(names)))
     short = {}
-    for source in filter(_leads_out, parts):
+    for source in filter(_is_outside_cwd, parts):
         names = parts[source]
         start = next((start for start in reversed(range(len(names))) if endings[names[start:]] == 1), 0)
         short[source] = "/".join(names[start:]) or source
     return short
 
 
-def _leads_out(source: str) -> bool:
+def _is_outside_cwd(source: str) -> bool:
     """Return whether a path is absolute or contains ".."; pipes such as /dev/fd/63 do not count."""
     return (source.startswith("/") and not source.startswith(PIPES)) or ".." in PurePath(source).parts
 
 
 def _parts(source: str) -> tuple[str, ...]:
-    return PurePath(os.path.abspath(source)).parts[1:] if _leads_out(source) else PurePath(source).parts  # noqa: PTH100 - a link keeps its name
+    return PurePath(os.path.abspath(source)).parts[1:] if _is_outside_cwd(source) else PurePath(source).parts  # noqa: PTH100 - a link keeps its name
 
 
 def shortener(names: Mapping[str, str]) -> Callable[[str], str]:

@@ -1,7 +1,7 @@
-"""The one step between an analysis and its outputs that masks what must not be passed on.
+"""Masks private data between the analysis and the outputs.
 
-It works on the data from which an output is written, and not on the written text: that is escaped, wrapped, cut and
-compressed, so a secret could be missed in it and its syntax be damaged.  No log is read again.
+It masks the data, not the rendered output: that is escaped, wrapped, truncated and compressed, so masking it could miss
+a secret or break its syntax.  No log is parsed again.
 """
 
 from __future__ import annotations
@@ -12,8 +12,14 @@ from typing import TYPE_CHECKING, TypeVar
 
 from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
-from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known, without_quoted
-from collectors.redaction.patterns.resource_arguments import private_in
+from collectors.redaction.mask_texts import (
+    is_secret,
+    learn_setting,
+    mask_detected,
+    mask_known_values,
+    mask_quoted_lines,
+)
+from collectors.redaction.patterns.resource_arguments import private_spans_in
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import CONFIGURATION_KINDS, SETTING
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes
@@ -21,7 +27,7 @@ from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, with_pseudonyms
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
-from ha_report.masking.text_fields import TextKind, Texts, Walk, encoded
+from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
@@ -32,7 +38,7 @@ T = TypeVar("T")
 
 
 class Mask:
-    """Returns data about some incidents without their secrets, and without the folders in which their sources lie."""
+    """A callable that removes secrets and local source directories from data about the given incidents."""
 
     def __init__(
         self,
@@ -41,10 +47,10 @@ class Mask:
         pseudonyms: Pseudonyms | None = None,
         redactor: Redactor | None = None,
     ) -> None:
-        """Learn the secrets that the configurations and the messages name; without `secrets` they stay.
+        """Collect the secrets in configurations and messages; with `secrets=False`, secrets are not masked.
 
-        With `pseudonyms`, hosts, users and addresses are replaced, too; the files of the incidents must be open then.
-        What a given `redactor` learns elsewhere is masked, too.
+        With `pseudonyms`, hosts, users and addresses are replaced too, which requires the incidents' files to be open.
+        Secrets that a shared `redactor` finds elsewhere are also masked.
         """
         self._redactor = (redactor or Redactor(is_stored=False)) if secrets else None
         self._pseudonyms = pseudonyms
@@ -61,8 +67,8 @@ class Mask:
                 learn_names(pseudonyms, incident, settings)
 
     def __call__(self, data: T) -> T:
-        """Return `data`, rows and collections of any shape, masked; a secret that one text names is masked in all."""
-        found = Walk()
+        """Return `data` masked, at any depth; a secret found in one text is masked in all of them."""
+        found = TextWalker()
         found.over(data)
         old = {place: [*map(encoded, texts)] for place, texts in found.texts.items()}
         new = self._without_paths(found, old)
@@ -75,10 +81,10 @@ class Mask:
         if self._pseudonyms:
             new = with_pseudonyms(self._pseudonyms, new)
         changed = {place: _differences(found.texts[place], old[place], new[place]) for place in old}
-        return Walk(changed, values).over(data) if values or any(changed.values()) else data
+        return TextWalker(changed, values).over(data) if values or any(changed.values()) else data
 
-    def _without_paths(self, found: Walk, texts: Texts) -> Texts:
-        """Return the texts with short names of files; a quoted line or a command means a path on a node, which stays."""
+    def _without_paths(self, found: TextWalker, texts: Texts) -> Texts:
+        """Shorten the paths of input files, except in quoted lines and commands, whose paths refer to a node."""
         sources = map(self._short_source, found.texts.get(TextKind.SOURCE, ()))
         others = (
             text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(TextKind.OTHER, ())
@@ -87,14 +93,16 @@ class Mask:
 
 
 def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
-    without_found(redactor, [*_passages(lines)], whole_lines=True)
-    texts = {place: without_quoted(redactor.settings.lines, texts[place]) for place in texts}
-    texts = {place: without_found(redactor, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
-    return {place: without_known(redactor.known, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
+    mask_detected(redactor, [*_consecutive_lines(lines)], whole_lines=True)
+    texts = {place: mask_quoted_lines(redactor.settings.lines, texts[place]) for place in texts}
+    texts = {place: mask_detected(redactor, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
+    return {
+        place: mask_known_values(redactor.known, texts[place], whole_lines=place is TextKind.LINE) for place in texts
+    }
 
 
-def _passages(lines: Iterable[Evidence]) -> Iterator[bytes]:
-    """Yield the lines that follow each other in a file as one text: a key or a setting may have several."""
+def _consecutive_lines(lines: Iterable[Evidence]) -> Iterator[bytes]:
+    """Yield each run of consecutive lines as one text, since a key or a setting may span several lines."""
     ordered = sorted({(line.file, line.line): line.text for line in sorted(lines)}.items())
     for _, run in groupby(enumerate(ordered), lambda entry: (entry[1][0][0], entry[1][0][1] - entry[0])):
         texts = [text for _, (_, text) in run]
@@ -105,11 +113,11 @@ def _passages(lines: Iterable[Evidence]) -> Iterator[bytes]:
 def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[tuple[bytes, bytes]]) -> None:
     for name, value in settings:
         learn_setting(redactor, name, value)
-    without_found(redactor, [value for _, value in settings], whole_lines=False)
-    # Also of messages that an output does not show: a title may repeat the secret without its name.
+    mask_detected(redactor, [value for _, value in settings], whole_lines=False)
+    # Include messages that no output shows: a title may repeat a secret without its label.
     messages = [event.text for event in incident.event_rows]
     messages += [failed.exit_reason for failed in incident.failed_operations if failed.exit_reason]
-    without_found(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
+    mask_detected(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
     redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
     learn_configurations(redactor, incident)
 
@@ -137,7 +145,7 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
 
 
 def _names_in(incident: Incident) -> Iterator[str]:
-    """Yield the names of the cluster, its nodes, resources and agents; as a password, each is masked only by its name."""
+    """Yield the cluster, node, resource and agent names; a password equal to one is masked only where it is labelled."""
     yield from (incident.cluster.name or "", *known_nodes(incident))
     agents = {resource.id: resource.agent for resource in incident.resources}
     for configuration in configurations(incident):
@@ -149,7 +157,7 @@ def _names_in(incident: Incident) -> Iterator[str]:
 def _is_secret_pair(name: str, value: str) -> bool:
     """Return whether a value is a secret; `diff` puts the kind of a setting before its name."""
     bare, text = encoded(name.rpartition(" ")[2]), encoded(value)
-    return is_secret(bare, text) or (b" " not in text and private_in(bare, text) == [(0, len(text))])
+    return is_secret(bare, text) or (b" " not in text and private_spans_in(bare, text) == [(0, len(text))])
 
 
 def _differences(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
-from collectors.redaction.mask_texts import BETWEEN
-from ha_report.files.safe_regex import when_used
+from collectors.redaction.mask_texts import TEXT_SEPARATOR
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.model.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.incident.model.node_system import SystemFacts
@@ -17,7 +17,9 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
-ARCHIVE = when_used(r"\.(?:tar|t[bgx]z|zip)\b")  # the name of a nested archive may have been mistaken for a node name
+ARCHIVE = lazy_compile(
+    r"\.(?:tar|t[bgx]z|zip)\b"
+)  # the name of a nested archive may have been mistaken for a node name
 
 
 def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[tuple[bytes, bytes]]) -> None:
@@ -73,7 +75,9 @@ def _hosts(incident: Incident) -> Iterator[str | None]:
 
 def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
     """Replace names with pseudonyms, including names that occur only in these texts."""
-    joined = {place: BETWEEN.join(texts[place]) for place in texts if texts[place] and place is not TextKind.VERSION}
+    joined = {
+        place: TEXT_SEPARATOR.join(texts[place]) for place in texts if texts[place] and place is not TextKind.VERSION
+    }
     for text in joined.values():
         pseudonyms.learn_anywhere(text)
-    return texts | {place: pseudonyms.replaced(text).split(BETWEEN) for place, text in joined.items()}
+    return texts | {place: pseudonyms.replaced(text).split(TEXT_SEPARATOR) for place, text in joined.items()}

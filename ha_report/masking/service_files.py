@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from collectors.redaction.settings.masking import joined
-from collectors.redaction.settings.sections import JOINED
+from collectors.redaction.settings.masking import merge_secrets
+from collectors.redaction.settings.sections import SERVICE_CONFIG_TITLE
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes
 from ha_report.incident.model.configuration import MachineFacts
 from ha_report.incident.model.node_system import ConfigFile, SystemFacts, UnitSetting
@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model.core import Evidence
 
-MOST_CONTINUED = 100  # lines of a setting of a unit
-MOST_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list
+MAX_CONTINUED = 100  # lines of a setting of a unit
+MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list
 
 
 def learn_configurations(redactor: Redactor, incident: Incident) -> None:
@@ -32,7 +32,7 @@ def learn_configurations(redactor: Redactor, incident: Incident) -> None:
         text for system in facts for file in system.config_files if file.lines for text in _texts_of(incident, file)
     )
     for text in dict.fromkeys(texts):
-        redactor.learn("", JOINED + encoded(text))
+        redactor.learn("", SERVICE_CONFIG_TITLE + encoded(text))
     for text in {line.text for system in facts for file in system.config_files for line in file.lines}:
         redactor.settings.lines.learn_beginning(encoded(text), len(encoded(shortened(text))))
     settings = [(row.name, row.value) for system in facts for row in system.unit_lines]
@@ -59,13 +59,13 @@ def _learn_unit_setting(redactor: Redactor, name: str, value: str) -> None:
     text = encoded(f"{name}={command}")
     secrets = redactor.found(text)
     if secrets:
-        redactor.settings.lines.learn(text, len(name) + 1, len(text), joined(text, secrets))
+        redactor.settings.lines.learn(text, len(name) + 1, len(text), merge_secrets(text, secrets))
         redactor.settings.lines.learn_beginning(encoded(command), len(encoded(shortened(command))))
 
 
 def _learn_continued(redactor: Redactor, incident: Incident, row: UnitSetting) -> None:
     """Remember the lines of a setting that a backslash continues."""
-    lines = incident.quotes.stretch(row.source.file, row.source.line, row.source.line + MOST_CONTINUED)
+    lines = incident.quotes.stretch(row.source.file, row.source.line, row.source.line + MAX_CONTINUED)
     if lines and lines[0].text.rstrip().endswith("\\"):
         redactor.found(encoded("\n".join(line.text for line in lines)))
 
@@ -74,6 +74,6 @@ def learn_quoted_processes(redactor: Redactor, incident: Incident, quoted: Itera
     """Scan each process list from which a line is quoted, since a row cannot be recognised without its header."""
     lists = {file.file for file in incident.facts if isinstance(file.facts, MachineFacts) and file.facts.processes}
     for path, last in {line.file: line.line for line in sorted(quoted) if line.file in lists}.items():
-        lines = incident.quotes.stretch(path, max(1, last - MOST_PROCESSES), last)
+        lines = incident.quotes.stretch(path, max(1, last - MAX_PROCESSES), last)
         text = encoded("\n".join(line.text for line in lines))
-        redactor.settings.learn_lines(text, joined(text, redactor.found(text)))
+        redactor.settings.learn_lines(text, merge_secrets(text, redactor.found(text)))

@@ -38,14 +38,14 @@ PLACES = {
     **dict.fromkeys(("source", "sources"), TextKind.SOURCE),
     **dict.fromkeys(("version", "versions"), TextKind.VERSION),
 }
-VALUES = ("value", "before", "after")  # fields that hold the value belonging to their record's `name`
+VALUE_FIELDS = ("value", "before", "after")  # fields that hold the value belonging to their record's `name`
 OUR_PACKAGES = ("ha_report.", "parsers.", "reports.", "collectors.")
 
 Texts = dict[TextKind, list[bytes]]
 Replacements = Mapping[TextKind, Mapping[str, str]]
 
 
-class Walk:
+class TextWalker:
     """One traversal of nested data, which collects all texts and applies the given replacements."""
 
     def __init__(self, texts: Replacements | None = None, values: Mapping[tuple[str, str], str] | None = None) -> None:
@@ -85,7 +85,7 @@ class Walk:
         if kind is Phrase and self._column(words := words_in(values), TextKind.OTHER) is words:
             return values
         if issubclass(kind, str):
-            return _unless_same(values, [self._str_subclass(value, place) for value in values])
+            return _original_if_unchanged(values, [self._str_subclass(value, place) for value in values])
         if hasattr(kind, "_fields") or is_dataclass(kind):
             return self._rows(kind, values)
         if issubclass(kind, Mapping):
@@ -161,7 +161,7 @@ class Walk:
                 name: self._column(values, TextKind.LINE if name == "text" else TextKind.OTHER)
                 for name, values in old.items()
             }
-        named = {name: self._named(old["name"], old[name]) for name in VALUES if name in old and "name" in old}
+        named = {name: self._named(old["name"], old[name]) for name in VALUE_FIELDS if name in old and "name" in old}
         return {name: self._field(name, named.get(name, values)) for name, values in old.items()}
 
     def _named(self, names: Sequence[Any], values: Sequence[Any]) -> Sequence[Any]:
@@ -170,7 +170,7 @@ class Walk:
         ]
         self.named.update(filter(None, pairs))
         new = [self._new_values.get(pair, value) if pair else value for pair, value in zip(pairs, values, strict=True)]
-        return _unless_same(values, new)
+        return _original_if_unchanged(values, new)
 
     def _collections(self, kind: type, collections: Sequence[Any], place: TextKind) -> Sequence[Any]:
         old = list(chain.from_iterable(collections))
@@ -198,7 +198,7 @@ def _columns_of(kind: Any, rows: Sequence[Any]) -> dict[str, Sequence[Any]]:
     return {field.name: [*map(attrgetter(field.name), rows)] for field in fields(kind) if field.init}
 
 
-def _unless_same(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:
+def _original_if_unchanged(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:
     return old if all(map(is_, old, new)) else new
 
 

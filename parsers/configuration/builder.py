@@ -6,17 +6,17 @@ Sources: Pacemaker Explained ("Resource Templates", "Rules"); lib/pengine/unpack
 
 import re
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.model.core import Source
 from ha_report.placement.cib import values
 
-MOST_IMPORTANT_SET = "cib-bootstrap-options"  # its values take precedence over those of other property sets
+BOOTSTRAP_OPTIONS = "cib-bootstrap-options"  # its values take precedence over those of other property sets
 
-_TIME = when_used(
+_TIME = lazy_compile(
     r"\d{1,12}\s*(?i:[um]?s(?:ec)?|m|min|hr?)?|P(?=.*\d)(?:\d{1,9}D)?(?:T(?:\d{1,9}H)?(?:\d{1,9}M)?(?:\d{1,9}S)?)?"
 )
-_INFINITY = when_used(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
+_INFINITY = lazy_compile(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
 
 _OPERATION_FIELDS = ("name", "interval", "timeout", "on-fail", "role", "id")
 
@@ -136,7 +136,7 @@ class ConfigurationBuilder:
             if draft.template in self.drafts and self.drafts[draft.template].kind == "template":
                 draft.inherit(self.drafts[draft.template])
         properties = Settings()
-        for _, settings in sorted(self.property_sets, key=lambda entry: entry[0] != MOST_IMPORTANT_SET):
+        for _, settings in sorted(self.property_sets, key=lambda entry: entry[0] != BOOTSTRAP_OPTIONS):
             properties.add_missing(settings)
         return Configuration(
             self.source_format,

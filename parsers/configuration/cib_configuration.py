@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from ha_report.incident.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
-from parsers.configuration.cib_constraints import take_colocation, take_location, take_order, take_ticket
+from parsers.configuration.cib_constraints import read_colocation, read_location, read_order, read_ticket
 from parsers.configuration.cib_elements import CibDocument
 from parsers.text.xml_tree import XmlElement
 
@@ -35,11 +35,11 @@ def read(root: XmlElement, file: str) -> Configuration:
     for section in root.iter("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults"):
         elements = [section] if section.tag.endswith("_defaults") else section.children
         for element in elements:
-            take(element, document)
+            read_element(element, document)
     return replace(builder.build(), is_cut_off=(root.find("configuration") or root).is_cut_off)
 
 
-def take(element: XmlElement, document: CibDocument) -> None:
+def read_element(element: XmlElement, document: CibDocument) -> None:
     """Read a configuration element and its descendants; unsupported elements are ignored."""
     if element.tag in _KINDS:
         for resource in element.iter(*_KINDS):
@@ -122,10 +122,10 @@ def _read_node(element: XmlElement, document: CibDocument) -> None:
 
 
 _READERS: dict[str, Callable[[XmlElement, CibDocument], None]] = {
-    "rsc_location": take_location,
-    "rsc_colocation": take_colocation,
-    "rsc_order": take_order,
-    "rsc_ticket": take_ticket,
+    "rsc_location": read_location,
+    "rsc_colocation": read_colocation,
+    "rsc_order": read_order,
+    "rsc_ticket": read_ticket,
     "cluster_property_set": _read_properties,
     "rsc_defaults": _read_defaults,
     "op_defaults": _read_defaults,

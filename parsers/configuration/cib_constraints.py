@@ -13,7 +13,7 @@ from parsers.text.xml_tree import XmlElement
 _EXPRESSIONS = ("expression", "date_expression", "rule", "rsc_expression", "op_expression")
 
 
-def take_location(element: XmlElement, document: CibDocument) -> None:
+def read_location(element: XmlElement, document: CibDocument) -> None:
     """Read a location constraint; without a score of its own, it has that of its rules if they agree."""
     rules = list(element.findall("rule"))
     scores = {full_score(rule.get("score") or rule.get("score-attribute")) for rule in rules}
@@ -64,14 +64,14 @@ def _expression(element: XmlElement) -> str:
     return " ".join([element.tag.removesuffix("_expression"), operation, *pairs])
 
 
-def take_colocation(element: XmlElement, document: CibDocument) -> None:
+def read_colocation(element: XmlElement, document: CibDocument) -> None:
     """Read which resources run together, or never together."""
     score = full_score(element.get("score"))
     pair = [_resource(element, "rsc", "rsc-role"), _resource(element, "with-rsc", "with-rsc-role")]
     _add_constraint(element, document, "colocation", [f"{score}:" if score else "", *pair, *_sets(element)], score)
 
 
-def take_order(element: XmlElement, document: CibDocument) -> None:
+def read_order(element: XmlElement, document: CibDocument) -> None:
     """Read the order in which resources start, stop or are promoted."""
     kind = element.get("kind") or full_score(element.get("score"))
     pair = [_resource(element, "first", "first-action"), _resource(element, "then", "then-action")]
@@ -79,7 +79,7 @@ def take_order(element: XmlElement, document: CibDocument) -> None:
     _add_constraint(element, document, "order", [f"{kind}:" if kind else "", *pair, *_sets(element), *options], kind)
 
 
-def take_ticket(element: XmlElement, document: CibDocument) -> None:
+def read_ticket(element: XmlElement, document: CibDocument) -> None:
     """Read which resources may run only while this cluster has a ticket."""
     options = _option(element, "loss-policy")
     words = [f"{element.get('ticket') or ''}:", _resource(element, "rsc", "rsc-role"), *_sets(element), *options]

@@ -6,7 +6,7 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 
 from collections.abc import Iterator, Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
@@ -16,11 +16,11 @@ from parsers.status.operation_results import is_failure, split_key, status_text
 from parsers.status.printed_times import duration_ms, epoch_us
 from parsers.text.xml_tree import XmlElement
 
-_FAIL_ATTRIBUTE = when_used(
+_FAIL_ATTRIBUTE = lazy_compile(
     r"(?P<what>fail-count|last-failure)-(?P<resource>.+?)(?:#(?P<operation>[a-z_-]+)_(?P<interval>\d+))?"
 )
 # action:transition:expected result:uuid of the DC; heartbeat 2 and before had no expected result.
-_TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
+_TRANSITION_KEY = lazy_compile(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
 _ACTIONS = ("start", "stop", "promote", "demote", "migrate_from")
 
 

@@ -71,7 +71,7 @@ def read(root: XmlElement, file: str, moment: ClusterModel | None = None) -> Sna
     snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
     snapshot.is_cut_off = cib_tree.is_cut_off(root)
     shown = {state.get("uname") for state in root.iter("node_state") if not state.is_cut_off}
-    return _only_of(shown, snapshot) if snapshot.is_cut_off or not shown else snapshot
+    return _restrict_to_nodes(shown, snapshot) if snapshot.is_cut_off or not shown else snapshot
 
 
 def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
@@ -104,7 +104,7 @@ def _tickets(root: XmlElement, file: str) -> Iterator[TicketState]:
         yield TicketState(ticket.get("id") or "", granted, standby, Source(file, ticket.line))
 
 
-def _only_of(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
+def _restrict_to_nodes(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
     """Restrict a snapshot to the nodes whose state the CIB has; resources not running there get an unknown state.
 
     The CIB on disk has no node states.  A live CIB has a `node_state` at least for the queried node.

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement
 from parsers.text import xml_tree
@@ -22,9 +22,9 @@ def read(path: Path) -> Element | None:
     A truncated CIB also gives None: any missing constraint or node could reverse a scheduler decision.
     """
     try:
-        with opened(path) as stream:
+        with open_decompressed(path) as stream:
             data = stream.read()
-    except DAMAGE:
+    except DECOMPRESSION_ERRORS:
         return None
     begin = data.find(b"<cib ")
     if begin >= 0:  # pad with empty lines to keep the line numbers

@@ -11,7 +11,7 @@ from itertools import pairwise
 from ha_report.incident.model.configuration import Configuration
 from parsers.configuration import cib_configuration
 from parsers.configuration.builder import (
-    MOST_IMPORTANT_SET,
+    BOOTSTRAP_OPTIONS,
     ConfigurationBuilder,
     ResourceDraft,
     Settings,
@@ -22,7 +22,7 @@ from parsers.configuration.cib_elements import CibDocument
 from parsers.configuration.crm_constraints import constraint
 from parsers.configuration.crm_syntax import (
     CONSTRAINTS,
-    NOT_KEPT,
+    IGNORED_STATEMENTS,
     RESOURCES,
     CrmSection,
     CrmStatement,
@@ -57,7 +57,7 @@ def read(lines: Sequence[str], file: str) -> Configuration:
     for statement in all_statements:
         _add_references(statement, document)
     for statement in all_statements:
-        if not _take(statement, document):
+        if not _read_statement(statement, document):
             unknown += [line for line, _ in statement.pieces]
     document.undecoded = [document.source(line) for line in sorted(unknown)]
     return document.build()
@@ -86,13 +86,13 @@ def _id(words: Sequence[Word], name: str = "$id") -> str | None:
     return next((pair[1] for word in words if (pair := word.pair) and pair[0] == name), None)
 
 
-def _take(statement: CrmStatement, document: _CrmDocument) -> bool:
+def _read_statement(statement: CrmStatement, document: _CrmDocument) -> bool:
     """Read a statement; return whether it is valid."""
     words, keyword = statement.words, statement.keyword
     if keyword == "xml":
         return _read_xml(statement, document)
-    if keyword in NOT_KEPT or not words:
-        return keyword in NOT_KEPT
+    if keyword in IGNORED_STATEMENTS or not words:
+        return keyword in IGNORED_STATEMENTS
     if keyword in RESOURCES:
         return _read_resource(statement, document)
     if keyword == "node":
@@ -117,7 +117,7 @@ def _read_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
     root = xml_tree.parse(text.lstrip(" ").encode(errors="replace")).root
     if root is None:
         return False
-    cib_configuration.take(root, CibDocument(builder, root, statement.line - 1))
+    cib_configuration.read_element(root, CibDocument(builder, root, statement.line - 1))
     return True
 
 
@@ -219,7 +219,7 @@ def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, 
 def _read_properties(words: Sequence[Word], document: _CrmDocument) -> None:
     """Read a set of cluster properties, named `id:` or `$id="id"`."""
     first = words[0].text
-    name = first[:-1] if first.endswith(":") else _id(words) or MOST_IMPORTANT_SET
+    name = first[:-1] if first.endswith(":") else _id(words) or BOOTSTRAP_OPTIONS
     settings = Settings()
     _add_pairs(settings, words, document)
     document.property_sets.append((name, settings))

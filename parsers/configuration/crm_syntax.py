@@ -14,13 +14,13 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.plain_text import plain
 
 RESOURCES = ("primitive", "rsc_template", "group", "clone", "ms", "master", "bundle")
 CONSTRAINTS = ("location", "colocation", "collocation", "order", "rsc_ticket")
 SETTINGS = ("property", "rsc_defaults", "op_defaults")
-NOT_KEPT = (
+IGNORED_STATEMENTS = (
     "fencing_topology",
     "fencing-topology",
     "tag",
@@ -32,7 +32,7 @@ NOT_KEPT = (
     "monitor",
     "rsctest",
 )
-STATEMENTS = frozenset({"node", "xml", *RESOURCES, *CONSTRAINTS, *SETTINGS, *NOT_KEPT})
+STATEMENTS = frozenset({"node", "xml", *RESOURCES, *CONSTRAINTS, *SETTINGS, *IGNORED_STATEMENTS})
 SECTIONS = frozenset(
     {
         "params",
@@ -53,15 +53,15 @@ SECTIONS = frozenset(
     }
 )
 
-_PROMPT = when_used(r"(?:[#$>]\s+)?(?:crm\([^)\s]*\)\S*[#>]\s*|crm\s+configure\s+)")
-_QUOTED = when_used(r"(?P<name>[^\s=\"']*=)?(?:\"(?P<double>(?:\\.|[^\"\\])*)\"?|'(?P<single>[^']*)'?)")
-_WORD = when_used(rf"{re.sub(r'[?]P<[a-z]+>', '?:', _QUOTED.pattern)}|\S+")
-_CHATTER = when_used(r"(?:WARNING|INFO|NOTICE)\b")
+_PROMPT = lazy_compile(r"(?:[#$>]\s+)?(?:crm\([^)\s]*\)\S*[#>]\s*|crm\s+configure\s+)")
+_QUOTED = lazy_compile(r"(?P<name>[^\s=\"']*=)?(?:\"(?P<double>(?:\\.|[^\"\\])*)\"?|'(?P<single>[^']*)'?)")
+_WORD = lazy_compile(rf"{re.sub(r'[?]P<[a-z]+>', '?:', _QUOTED.pattern)}|\S+")
+_SHELL_MESSAGE = lazy_compile(r"(?:WARNING|INFO|NOTICE)\b")
 
 _DATE_WORDS = frozenset(
     "start end hours monthdays weekdays yearsdays yeardays months weeks years weekyears moon seconds minutes days".split()
 )
-_COMPARISON = when_used(r"(?:(?:string|version|number|integer):)?(?:lt|gt|lte|gte|eq|ne)")
+_COMPARISON = lazy_compile(r"(?:(?:string|version|number|integer):)?(?:lt|gt|lte|gte|eq|ne)")
 
 
 class Word(NamedTuple):
@@ -122,21 +122,21 @@ def statements(lines: Sequence[str], unknown: list[int]) -> list[CrmStatement]:
         if not text or text.startswith("#"):
             continue
         first = text.split(maxsplit=1)[0].rstrip("\\").lower()
-        if current is None or not _belongs(first, current):
+        if current is None or not _continues_statement(first, current):
             current = CrmStatement(first, number) if first in STATEMENTS else None
             found += [current] if current else []
         if current is not None:
             current.continues = text.endswith("\\")
             current.pieces.append((number, text.rstrip("\\").strip()))
-        elif not _CHATTER.match(text):
+        elif not _SHELL_MESSAGE.match(text):
             unknown.append(number)
     return found
 
 
-def _belongs(first: str, current: CrmStatement) -> bool:
+def _continues_statement(first: str, current: CrmStatement) -> bool:
     """Return whether a line belongs to `current`; a new statement does not, even after a stray backslash."""
     if first in STATEMENTS:
-        return current.continues and current.keyword in ("bundle", *NOT_KEPT)
+        return current.continues and current.keyword in ("bundle", *IGNORED_STATEMENTS)
     return current.continues or first in SECTIONS or first == "rule" or "=" in first
 
 

@@ -9,7 +9,7 @@ Sources: pcs 0.9.100, 0.9.169, 0.10.8, 0.11.1 config.py and resource.py; 0.11.9,
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
 from parsers.configuration.pcs_constraints import ConstraintSection
@@ -27,19 +27,19 @@ _SECTIONS = {
     "Node Attributes": "attributes",
     **dict.fromkeys(("Fencing Levels", "Corosync Nodes", "Alerts", "Tags", "Quorum", "Cluster UIDs/GIDs"), "not kept"),
 }
-_HEADING = when_used(r"(?P<name>[A-Z][A-Za-z/]*(?: [A-Z][A-Za-z/]*)*):(?: (?P<id>\S+))?")
-_CONSTRAINTS = when_used(r"(?P<kind>Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:")
+_HEADING = lazy_compile(r"(?P<name>[A-Z][A-Za-z/]*(?: [A-Z][A-Za-z/]*)*):(?: (?P<id>\S+))?")
+_CONSTRAINTS = lazy_compile(r"(?P<kind>Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:")
 _KINDS = {"Resource": "primitive", "Group": "group", "Clone": "clone", "Master": "master", "Bundle": "bundle"}
-_RESOURCE = when_used(rf"(?P<kind>{'|'.join(_KINDS)}): (?P<id>\S+)(?: \((?P<more>.*)\))?")
-_BLOCK = when_used(
+_RESOURCE = lazy_compile(rf"(?P<kind>{'|'.join(_KINDS)}): (?P<id>\S+)(?: \((?P<more>.*)\))?")
+_BLOCK = lazy_compile(
     r"(?P<name>Attributes|Meta Attrs|Meta Attributes|Operations|Utilization|Description|Docker|Podman|Rkt|Network"
     r"|Port Mapping|Storage Mapping|Secret \w[\w ]*):(?: (?P<rest>.*))?"
 )
-_OLDER_OPERATION = when_used(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
-_LATER_OPERATION = when_used(r"(?P<name>[\w-]+):(?: \S+)?")
-_OLDER_SETTING = when_used(r"(?P<name>[^\s:=]+): (?P<value>.*)")
+_OLDER_OPERATION = lazy_compile(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
+_LATER_OPERATION = lazy_compile(r"(?P<name>[\w-]+):(?: \S+)?")
+_OLDER_SETTING = lazy_compile(r"(?P<name>[^\s:=]+): (?P<value>.*)")
 _EMPTY_SECTIONS = ("No defaults set", "No alerts defined", "No tags defined")
-_CHATTER = when_used(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
+_PCS_WARNING = lazy_compile(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
 
 
 @dataclass
@@ -62,15 +62,15 @@ def read(lines: Sequence[str], file: str) -> Configuration:
     """Return the configuration in the lines."""
     reader = _PcsReader(ConfigurationBuilder(FORMAT, file))
     for line in lines_of(lines):
-        if line.text not in _EMPTY_SECTIONS and not _CHATTER.match(line.text) and not _take(line, reader):
+        if line.text not in _EMPTY_SECTIONS and not _PCS_WARNING.match(line.text) and not _read_line(line, reader):
             reader.builder.undecoded.append(reader.builder.source(line.number))
     _leave_section(reader)
     return reader.builder.build()
 
 
-def _take(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_line(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a line; return whether it is known."""
-    if _enter(line, reader):
+    if _read_heading(line, reader):
         return True
     if reader.constraints is not None:
         return reader.constraints.take(line)
@@ -79,7 +79,7 @@ def _take(line: PcsLine, reader: _PcsReader) -> bool:
         return True
     match reader.section:
         case "resources":
-            return _take_inside(line, reader)
+            return _read_resource_detail(line, reader)
         case "defaults" | "properties":
             return _read_setting(line, reader)
         case "nodes":
@@ -91,7 +91,7 @@ def _take(line: PcsLine, reader: _PcsReader) -> bool:
             return reader.section == "not kept"
 
 
-def _enter(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_heading(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the heading of a section, or the cluster's name."""
     found = _HEADING.fullmatch(line.text)
     constraints = _CONSTRAINTS.fullmatch(line.text)
@@ -159,7 +159,7 @@ def _read_resource(line: PcsLine, reader: _PcsReader) -> bool:
     return True
 
 
-def _take_inside(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_resource_detail(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a line about the resource above it."""
     if not reader.open_resources:
         return False

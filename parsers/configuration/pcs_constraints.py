@@ -13,26 +13,26 @@ Sources: pcs 0.9.169, 0.10.8 and 0.11.1 constraint.py, rule_definition.py; 0.12.
 import re
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
 from parsers.configuration.builder import full_score
 from parsers.configuration.pcs_syntax import PcsLine, pairs
 
-_NOTE = when_used(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
-_QUOTED = when_used(r"'([^']*)'")
-_PREFERS = when_used(r"(?P<verb>prefers|avoids) node '(?P<node>[^']*)' with score (?P<score>\S+)")
-_NODE = when_used(r"(?:(?:En|Dis)abled on: |Node: )(?P<node>[^\s(]+) \(score:")
-_LABEL = when_used(r"(?:Enabled|Disabled) on:")
-_CONSTRAINT = when_used(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
-_SUBJECT = when_used(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
+_NOTE = lazy_compile(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
+_QUOTED = lazy_compile(r"'([^']*)'")
+_PREFERS = lazy_compile(r"(?P<verb>prefers|avoids) node '(?P<node>[^']*)' with score (?P<score>\S+)")
+_NODE = lazy_compile(r"(?:(?:En|Dis)abled on: |Node: )(?P<node>[^\s(]+) \(score:")
+_LABEL = lazy_compile(r"(?:Enabled|Disabled) on:")
+_CONSTRAINT = lazy_compile(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
+_SUBJECT = lazy_compile(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
 _PLAIN = {
-    "colocation": when_used(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
-    "order": when_used(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),
-    "ticket": when_used(r"(?:[A-Z][a-z]+ )?(?P<first>[^\s=]+)(?= \S+=| \()"),
+    "colocation": lazy_compile(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
+    "order": lazy_compile(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),
+    "ticket": lazy_compile(r"(?:[A-Z][a-z]+ )?(?P<first>[^\s=]+)(?= \S+=| \()"),
 }
-_SCORED = ("score", "kind", "score-attribute")
-_OPENERS = ("Resource Sets:", "Rules:", "Lifetime:", "Resource Set:")
+_SCORE_OPTIONS = ("score", "kind", "score-attribute")
+_SUBHEADINGS = ("Resource Sets:", "Rules:", "Lifetime:", "Resource Set:")
 
 
 @dataclass
@@ -82,7 +82,7 @@ class ConstraintSection:
         self._finish()
         if self.kind == "location" and self._read_older_location(line):
             return True
-        return line.text in _OPENERS or self._begin(line)
+        return line.text in _SUBHEADINGS or self._begin(line)
 
     def _finish(self) -> None:
         if self._draft is not None:
@@ -137,7 +137,7 @@ class ConstraintSection:
         bare = re.sub(r"\([^()]*\)", "", sets).split()
         draft = self._open(line, [word for word in bare if word != "set" and "=" not in word])
         for name, value in pairs(_NOTE.sub("", options)):
-            if name in _SCORED:
+            if name in _SCORE_OPTIONS:
                 draft.score = full_score(value)
 
     def _begin_new_format(self, line: PcsLine) -> None:
@@ -161,6 +161,6 @@ class ConstraintSection:
             draft.expressions.append(_NOTE.sub("", line.text.partition(":")[2]).strip())
         elif not draft.in_part:
             for name, value in pairs(_NOTE.sub("", line.text)):
-                if name in _SCORED:
+                if name in _SCORE_OPTIONS:
                     draft.score = full_score(value)
         return True

@@ -10,15 +10,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from parsers.configuration.builder import Settings
 from parsers.text.plain_text import plain
 
 _CONTINUATION_INDENT = 4  # of the rest of a line that pcs broke at the terminal's width
 
-_WORD = when_used(r"\S+")
-_TRAILING_ID = when_used(r"(?<!\s)\s*\(id: ?[^()]*\)$")
+_WORD = lazy_compile(r"\S+")
+_TRAILING_ID = lazy_compile(r"(?<!\s)\s*\(id: ?[^()]*\)$")
 _QUOTES = "\"'"
 
 
@@ -52,7 +52,7 @@ def lines_of(lines: Sequence[str]) -> Iterator[PcsLine]:
     for number, raw in enumerate(lines, start=1):
         wide = raw.expandtabs()
         line = PcsLine(number, len(wide) - len(wide.lstrip()), plain(wide).strip())
-        if current is not None and _is_rest(line, current):
+        if current is not None and _is_continuation(line, current):
             current = current._replace(text=f"{current.text} {line.text}")
             continue
         if current is not None:
@@ -62,7 +62,7 @@ def lines_of(lines: Sequence[str]) -> Iterator[PcsLine]:
         yield current
 
 
-def _is_rest(line: PcsLine, before: PcsLine) -> bool:
+def _is_continuation(line: PcsLine, before: PcsLine) -> bool:
     heading = before.text.endswith(":") and not before.text.endswith("(id:")
     return line.text != "" and line.indent == before.indent + _CONTINUATION_INDENT and not heading
 

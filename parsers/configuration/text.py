@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Configuration
 
-_PCS = when_used(
+_PCS = lazy_compile(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"
     r"|(?:Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:|Cluster Properties:.*|Resources Defaults:)\s*"
 )

@@ -18,35 +18,35 @@ try:
 except ImportError:  # it is in the extra `fast`, as distributions do not package it
     ahocorasick_rs = None  # type: ignore[assignment]  # checked in `finder`
 
-_LITTLE = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
+_SMALL_INPUT_BYTES = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
 _DIGITS = b"0123456789"
-_MOST_SHAPES, _LONGEST_SHAPE = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
+_MAX_SHAPES, _LONGEST_SHAPE = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
 Finder = Callable[[Buffer], Hits]
 
 
 def finder(anchors: list[bytes]) -> Finder:
     """Return the fastest available search function for `anchors`; its hits refer to anchors by index."""
-    large_input_finder = cache(lambda: _for_much(anchors))
+    large_input_finder = cache(lambda: _large_input_finder(anchors))
     if ahocorasick_rs is None:
         return large_input_finder()
-    small_input_finder, searched = by_automaton(anchors, is_small=True), 0
+    small_input_finder, searched = automaton_finder(anchors, is_small=True), 0
 
     def find(block: Buffer) -> Hits:
         nonlocal searched
         searched += len(block)
-        return (small_input_finder if searched <= _LITTLE else large_input_finder())(block)
+        return (small_input_finder if searched <= _SMALL_INPUT_BYTES else large_input_finder())(block)
 
     return find
 
 
-def _for_much(anchors: list[bytes]) -> Finder:
+def _large_input_finder(anchors: list[bytes]) -> Finder:
     try:
-        return in_one_pass(anchors)
+        return hyperscan_finder(anchors)
     except ImportError:  # hyperscan is in the extra `fast`, and has no wheel forevery machine
-        return by_shape(anchors) if ahocorasick_rs is None else by_automaton(anchors)
+        return shape_cache_finder(anchors) if ahocorasick_rs is None else automaton_finder(anchors)
 
 
-def in_one_pass(anchors: list[bytes]) -> Finder:
+def hyperscan_finder(anchors: list[bytes]) -> Finder:
     """Return a finder that uses Hyperscan.
 
     It compares the last eight bytes of each literal first, so a literal with a common ending makes it slower.  The shortest
@@ -71,7 +71,7 @@ def in_one_pass(anchors: list[bytes]) -> Finder:
     return find
 
 
-def by_automaton(anchors: list[bytes], *, is_small: bool = False) -> Finder:
+def automaton_finder(anchors: list[bytes], *, is_small: bool = False) -> Finder:
     """Return a finder that uses ahocorasick_rs; a small automaton is made in a fifth of the time, and half as fast."""
     kinds = ahocorasick_rs.Implementation
     automaton = ahocorasick_rs.BytesAhoCorasick(anchors, implementation=kinds.ContiguousNFA if is_small else kinds.DFA)
@@ -80,7 +80,7 @@ def by_automaton(anchors: list[bytes], *, is_small: bool = False) -> Finder:
     )
 
 
-def by_shape(anchors: list[bytes]) -> Finder:
+def shape_cache_finder(anchors: list[bytes]) -> Finder:
     """Return a finder that remembers which anchors a line can have by its shape: its text without digits.
 
     Most lines of a log differ from an earlier one only in their numbers.
@@ -93,7 +93,7 @@ def by_shape(anchors: list[bytes]) -> Finder:
     def possible_in(shape: bytes) -> tuple[int, ...]:
         may_have_one = has_number or any(search(shape))
         possible = tuple(number for number, part in enumerate(anchor_shapes) if part in shape) if may_have_one else ()
-        if len(known) >= _MOST_SHAPES:
+        if len(known) >= _MAX_SHAPES:
             known.clear()
         if len(shape) <= _LONGEST_SHAPE:
             known[shape] = possible

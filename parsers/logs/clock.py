@@ -18,7 +18,7 @@ from parsers.logs.line_headers import LineHeader, LineReader, microseconds, pars
 
 DAY = 86_400 * SECOND
 QUARTER_S = 900  # zones differ by quarters of an hour
-_FARTHEST_APART_S = 26 * 3600  # from UTC-12 to UTC+14
+_MAX_ZONE_DIFFERENCE_S = 26 * 3600  # from UTC-12 to UTC+14
 HALF_A_YEAR = 6  # months
 _BASE_YEAR = 2000  # a leap year, so that Feb 29 exists until the true year is known
 _SLACK = DAY  # clocks and zones differ, so a line may appear this much newer than its file
@@ -44,7 +44,7 @@ class LineTime(NamedTuple):
 
 
 _Minute = tuple[int, int, int]  # year (0: unknown), month, first microsecond
-_MOST_MINUTES = 10_000  # in the cache of one file
+_MAX_MINUTES = 10_000  # in the cache of one file
 _SECONDS = {f"{second:02}": second * SECOND for second in range(61)}  # 60 is a leap second
 
 
@@ -78,7 +78,7 @@ class FileClock:
         stamp = parse_stamp(f"{text}00")
         if stamp is None:
             return None
-        if len(self._minutes) >= _MOST_MINUTES:
+        if len(self._minutes) >= _MAX_MINUTES:
             self._minutes.clear()
         minute = self._minutes[text] = stamp.year, stamp.month, self._naive_us(stamp)
         return minute
@@ -168,7 +168,7 @@ def zone_difference_s(difference_us: int, lag_s: int) -> int | None:
     """Round a clock difference to a zone offset in seconds; None if it is not within `lag_s` of one."""
     difference_s = round(difference_us / SECOND / QUARTER_S) * QUARTER_S
     is_near = abs(difference_us - difference_s * SECOND) <= lag_s * SECOND
-    return difference_s if is_near and abs(difference_s) <= _FARTHEST_APART_S else None
+    return difference_s if is_near and abs(difference_s) <= _MAX_ZONE_DIFFERENCE_S else None
 
 
 def years_to_add(last_naive_us: int, collected_us: int) -> int:

@@ -10,23 +10,23 @@ from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
-from ha_report.files.compression import DAMAGE, opened
-from ha_report.files.safe_regex import when_used
+from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import ONE_GATHERING
 
 # Commands that print messages of the incident, often without a time.
-_WITH_MESSAGES = when_used(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
+_WITH_MESSAGES = lazy_compile(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
 _MARK = "gathering-began"
 # Errors of a pacemakerd that is started while another one runs, or while corosync is stopped.
-_NOT_STARTED = when_used(r"is already active|cmap connection setup failed|Cluster Configuration Database")
+_NOT_STARTED = lazy_compile(r"is already active|cmap connection setup failed|Cluster Configuration Database")
 
 
-def answers_among(lines: Collection[int], path: Path) -> set[int]:
+def command_output_lines(lines: Collection[int], path: Path) -> set[int]:
     """Return which of `lines` in a supportconfig file are command output rather than log messages."""
     found, heading, is_output = set(), b"", False
-    with suppress(*DAMAGE), opened(path) as stream:
+    with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
         for number, line in enumerate(islice(stream, max(lines, default=0)), start=1):
             if line.startswith(b"#==["):
                 heading = line
@@ -37,7 +37,7 @@ def answers_among(lines: Collection[int], path: Path) -> set[int]:
     return found
 
 
-def drop_run_of_crm_report(readings: Readings) -> None:
+def drop_crm_report_events(readings: Readings) -> None:
     """Remove the marker that crm_report logs, and the errors of the pacemakerd that it then runs."""
     marks: dict[str | None, list[int]] = defaultdict(list)
     for event in readings.events:
@@ -45,14 +45,14 @@ def drop_run_of_crm_report(readings: Readings) -> None:
             insort(marks[event.writer], event.time_us or 0)
     if not marks:
         return
-    caused = {event for event in readings.events if event.kind == _MARK or _follows(marks[event.writer], event)}
+    caused = {event for event in readings.events if event.kind == _MARK or _follows_marker(marks[event.writer], event)}
     readings.events = [event for event in readings.events if event not in caused]
     counts = Counter(event.file for event in caused)
     for entry in readings.inputs:
         entry.events -= counts[entry.path]
 
 
-def _follows(marks_us: list[int], event: Event) -> bool:
+def _follows_marker(marks_us: list[int], event: Event) -> bool:
     if event.program != "pacemakerd" or event.time_us is None or not _NOT_STARTED.search(event.text):
         return False
     return bisect_left(marks_us, event.time_us - ONE_GATHERING) < bisect_right(marks_us, event.time_us)

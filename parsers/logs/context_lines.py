@@ -6,7 +6,7 @@ Otherwise, quoting them would decompress the file again from its beginning.
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.files.kept_lines import LONGEST, KeptLines
+from ha_report.files.kept_lines import MAX_KEPT_LINE_BYTES, KeptLines
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from parsers.logs.newlines import Buffer
 
@@ -80,8 +80,8 @@ class ContextRecorder:
         """Cache the pending lines that are in `data`, which starts at byte offset `before`."""
         begin, wanted = max(self._next_begin - before, 0), self._until - self._next
         if wanted > 0 and begin < len(data):
-            text, count, longest = _take_lines(data, begin, wanted)
-            self._bytes_left -= self._kept.add(self._next, text, overlong=longest > LONGEST)
+            text, count, longest = _slice_lines(data, begin, wanted)
+            self._bytes_left -= self._kept.add(self._next, text, overlong=longest > MAX_KEPT_LINE_BYTES)
             self._next, self._next_begin = self._next + count, before + begin + len(text)
 
 
@@ -104,7 +104,7 @@ def _find_back(data: Buffer, offset: int, line: int, first: int) -> tuple[int, i
         width *= _WIDEN
 
 
-def _take_lines(data: Buffer, begin: int, wanted: int) -> tuple[bytes, int, int]:
+def _slice_lines(data: Buffer, begin: int, wanted: int) -> tuple[bytes, int, int]:
     """Return up to `wanted` lines from the byte `begin` on, their number, and the length of the longest."""
     width = wanted * _USUAL_LENGTH
     while True:

@@ -5,39 +5,39 @@ from collections.abc import Sequence
 
 from parsers.logs.parsed_log import ParsedLog
 
-MOST_EVENTS = 1_000_000
-_ROOM = 1.25  # a log may exceed the limit by this factor while it is read, so that trimming is rare
-_GRAVE = frozenset({"error", "crit"})
+MAX_EVENTS = 1_000_000
+_OVERSHOOT = 1.25  # a log may exceed the limit by this factor while it is read, so that trimming is rare
+_SEVERE_LEVELS = frozenset({"error", "crit"})
 
 EventClass = tuple[bool, str, int]  # whether the event is a failure, its kind, and the number of its log
 
 
-def make_room(log: ParsedLog) -> bool:
+def trim_if_full(log: ParsedLog) -> bool:
     """Trim a log that has far too many events; return whether it was trimmed."""
-    if is_full := len(log.times) > MOST_EVENTS * _ROOM:
-        keep_most([log], MOST_EVENTS)
+    if is_full := len(log.times) > MAX_EVENTS * _OVERSHOOT:
+        trim_events([log], MAX_EVENTS)
     return is_full
 
 
-def keep_most(logs: Sequence[ParsedLog], limit: int) -> None:
+def trim_events(logs: Sequence[ParsedLog], limit: int) -> None:
     """Remove events of `logs` until at most `limit` are left in all."""
     if sum(len(log.times) for log in logs) <= limit:
         return
     classes = [_classes(number, log) for number, log in enumerate(logs)]
-    allowed = _allowed(Counter(event_class for log_classes in classes for event_class in log_classes), limit)
+    allowed = _quotas(Counter(event_class for log_classes in classes for event_class in log_classes), limit)
     for log, log_classes in zip(logs, classes, strict=True):
-        _remove_others(log, log_classes, allowed)
+        _apply_quotas(log, log_classes, allowed)
 
 
 def _classes(number: int, log: ParsedLog) -> list[EventClass]:
     failed = {index for index, _, _ in log.records}
     return [
-        (index in failed or header.level in _GRAVE, event.kind, number)
+        (index in failed or header.level in _SEVERE_LEVELS, event.kind, number)
         for index, (header, event) in enumerate(zip(log.headers, log.event_fields, strict=True))
     ]
 
 
-def _allowed(counts: Counter[EventClass], limit: int) -> Counter[EventClass]:
+def _quotas(counts: Counter[EventClass], limit: int) -> Counter[EventClass]:
     """Return how many events of each class may stay: all of the rare classes, and equally many of the others."""
     allowed: Counter[EventClass] = Counter()
     for is_failure in (True, False):
@@ -49,7 +49,7 @@ def _allowed(counts: Counter[EventClass], limit: int) -> Counter[EventClass]:
     return allowed
 
 
-def _remove_others(log: ParsedLog, classes: list[EventClass], allowed: Counter[EventClass]) -> None:
+def _apply_quotas(log: ParsedLog, classes: list[EventClass], allowed: Counter[EventClass]) -> None:
     """Keep the latest events of each class, and subtract them from `allowed`."""
     kept = []
     for index in range(len(classes) - 1, -1, -1):

@@ -8,7 +8,7 @@ resource-agents' ocf-shellfuncs (agents that append to the file themselves, with
 import re
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 YEARS = range(1970, 2200)  # other years indicate a damaged line
 
@@ -50,8 +50,8 @@ class LineFormat:
         self.name, self.example, self.marker, self.has_time = name, example, marker, bool(stamp)
         # Formats share the time regex, and `after` is compiled only once a line's time has matched.
         fraction = _FRACTION if stamp else "(?P<fraction>)"
-        self.time = when_used(f"(?P<before>{before})(?P<second>{_unnamed(stamp)}){fraction}")
-        self.after = when_used(after)
+        self.time = lazy_compile(f"(?P<before>{before})(?P<second>{_unnamed(stamp)}){fraction}")
+        self.after = lazy_compile(after)
 
 
 def _unnamed(regex: str) -> str:
@@ -88,7 +88,7 @@ _IS_TAG = r"(?=/?[A-Za-z][\w./-]{0,60}(?:\([^()\s]{1,80}\))?(?:\[\d+\]:|: \[\d+\
 
 # Before a message of no known format: "pgsql(r_db): text", "Error: node02: text".  Prose can look the same, so it makes no event.
 # A path of a device or a file, or a script with the number of its line, is a part of the message.
-REST_OF_HEADER = when_used(
+REST_OF_HEADER = lazy_compile(
     rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |/dev/|\S*/(?:var|run|tmp)/|{_unnamed(_LEVEL)}:)"
     r"(?P<program>[\w./-]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[\d+\])?:\s+)?(?P<message>\S.*)"
 )

@@ -7,29 +7,29 @@ groups, once for each distinct header.
 from dataclasses import dataclass
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import LineFields
 from ha_report.numerals import whole_number
 from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, LogTimestamp
 from parsers.text.dates import MONTHS, offset_s
 
-_TIME_OF_DAY = when_used(r"\d\d:\d\d:\d\d")
+_TIME_OF_DAY = lazy_compile(r"\d\d:\d\d:\d\d")
 _FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.has_time)
 # Text before the log line itself: grep's file name and line number, a mail's ">", a priority that some loggers write.
-_PREFIX = when_used(
+_PREFIX = lazy_compile(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
     r"(?=[A-Z][a-z]{2} [ \d]\d \d\d:|\d{4}[-/]\d\d[-/]\d\d[T_ ]|[\w.-]{1,80}\([^()\s]{1,80}\)\[\d|<\d{1,3}>1 )"
 )
-_OWN_LABEL = when_used(
+_LEADING_LABEL = lazy_compile(
     r"^[a-zA-Z]+(?<!\wError)(?<!Exception):\s+(?=\S)"
 )  # a non-standard level, or the program's name repeated
 # These match lines of other formats too, so the others are always tried first.
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
-_OF_POSTGRESQL = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
+_POSTGRESQL_LEVELS = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
 _PID_DIGITS = 9
-_STAMPS = tuple(map(when_used, STAMPS))
-_MOST_CACHED = 10_000  # headers; a log of connections has a new pid in each
+_STAMPS = tuple(map(lazy_compile, STAMPS))
+_MAX_CACHED = 10_000  # headers; a log of connections has a new pid in each
 
 
 @dataclass(eq=False)
@@ -68,13 +68,13 @@ class LineReader:
         before, second, fraction = match.group("before", "second", "fraction")
         return (row.name, before, text[match.end() :]), second, fraction
 
-    def split_as_before(self, text: str) -> LineParts | None:
+    def split_with_last_format(self, text: str) -> LineParts | None:
         """Split `text` with the previous line's format; None if that does not match."""
         return None if self._last_format.name in _CATCH_ALL else _parts(self._last_format, text)
 
     def split(self, text: str) -> LineParts:
         """Return the parts of `text`; a line of no known format is all message."""
-        if parts := self.split_as_before(text):
+        if parts := self.split_with_last_format(text):
             return parts
         text = text[prefix.end() :] if (prefix := _PREFIX.match(text)) else text
         for row in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
@@ -100,7 +100,7 @@ def _parts(row: LineFormat, text: str) -> LineParts | None:
     key = row.name, before, text[time.end() : after.start("message")]
     header = _HEADERS.get(key)
     if header is None:
-        if len(_HEADERS) >= _MOST_CACHED:
+        if len(_HEADERS) >= _MAX_CACHED:
             _HEADERS.clear()
         header = _HEADERS[key] = header_of(row, time.groupdict() | after.groupdict())
     return header, second or None, fraction, after["message"].strip()
@@ -114,10 +114,10 @@ def fields_of(text: str) -> LineFields:
         level = _level(rest["level"]) or header.level
         header = LineHeader(header.format, header.host, rest["program"], rest["instance"], level)
         message = rest["message"]
-    if header.program in _OF_POSTGRESQL:  # its zone and level appear where syslog has host and program
-        return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
+    if header.program in _POSTGRESQL_LEVELS:  # its zone and level appear where syslog has host and program
+        return LineFields(message, level=_POSTGRESQL_LEVELS[header.program], has_time=second is not None)
     if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
-        message = _OWN_LABEL.sub("", message)
+        message = _LEADING_LABEL.sub("", message)
     return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 
 

@@ -10,7 +10,7 @@ from contextlib import nullcontext
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.files.compression import DAMAGE, DecompressedStream, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, open_decompressed
 from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.incident.model.core import Evidence
 from ha_report.knowledge.base import cached_by_site
@@ -25,14 +25,14 @@ from parsers.logs.operation_records import ctime_stamp
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
-from parsers.logs.unknown_errors import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
+from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.system import sudo_lines
 from parsers.text.plain_text import plain
 
-EXAMPLES = 20  # unmatched lines that are kept to be shown
+MAX_EXAMPLES = 20  # unmatched lines that are kept to be shown
 EXAMPLE_LENGTH = 300  # characters of such a line
 _EPOCH_DIGITS = 10  # a longer number is damage, not a time
-_MOST_CACHED = 10_000  # lines
+_MAX_CACHED = 10_000  # lines
 _LONGEST_CACHED = 2000  # characters of a line
 _HEADERS_COUNTED = 1000  # distinct headers that are collected before their counts are added up
 # Lines kept around a failure in a compressed file: enough for the quotes of other events near it.
@@ -48,7 +48,7 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
     A damaged or truncated compressed file is read as far as possible, and `log.input.skipped` gives the reason.
     `part` limits a plain file to a range of bytes that begins and ends with whole lines.
     """
-    with opened(path) as file:
+    with open_decompressed(path) as file:
         if not isinstance(file, DecompressedStream):
             first = part.start if part else 0
             file.seek(first)
@@ -79,7 +79,7 @@ def read_blocks(
     reader = _CandidateReader(log, _CONTEXT_SIZE if keep_context else 0, probed=probed)
     try:
         reader.read(blocks, first)
-    except DAMAGE as problem:
+    except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"not read to its end: {problem}"
     reader.finish()
 
@@ -94,11 +94,11 @@ class _LineContent(NamedTuple):
 
 
 def _line_content(header: LineHeader, text: str, message: MatchedMessage | None) -> _LineContent:
-    if message is not None and not is_own_line(header, message.event.kind):
+    if message is not None and not is_logged_by_fence_agent(header, message.event.kind):
         event = message.event
         if event.kind == "agent-output" and event.node and header.host:
             event = _split_at_host(event, header.host)
-        if event.resource is None and event.kind in OF_AGENTS:
+        if event.resource is None and event.kind in AGENT_EVENT_KINDS:
             event = event._replace(resource=header.instance)
         return _LineContent(header, event, message)
     kind = kind_of(header, text)
@@ -109,7 +109,7 @@ def _line_content(header: LineHeader, text: str, message: MatchedMessage | None)
 
 
 # Membership changes.  corosync 2 logs them without a time, but Pacemaker reacts at once in the same file.
-_ANSWERED = frozenset({"membership", "node-left-unclean", "quorum", "token-lost"})
+_MEMBERSHIP_KINDS = frozenset({"membership", "node-left-unclean", "quorum", "token-lost"})
 
 
 @cached_by_site()
@@ -151,9 +151,9 @@ class _CandidateReader:
             self.log.input.bytes += len(block)
             if len(self.headers) > _HEADERS_COUNTED:
                 self._count_headers()
-            if len(self.log.sudo_lines) > 2 * sudo_lines.MOST:
-                self.log.sudo_lines = sudo_lines.thinned(self.log.sudo_lines)
-            if event_limit.make_room(self.log):
+            if len(self.log.sudo_lines) > 2 * sudo_lines.MAX_COMMANDS:
+                self.log.sudo_lines = sudo_lines.limit_lines(self.log.sudo_lines)
+            if event_limit.trim_if_full(self.log):
                 self.undated.clear()
             yield block
 
@@ -161,14 +161,14 @@ class _CandidateReader:
         """Read the last time, and name the file's format."""
         self._count_headers()
         self.sampler.finish()
-        name_format(self.log)
+        set_majority_format(self.log)
         self.log.input.events = len(self.log.times)
 
     def take(self, candidate: CandidateLine) -> None:
         """Add the event of a candidate line, or count the line as unmatched."""
         text = candidate.text.decode("utf-8", "replace")
         if "; COMMAND=" in text and "sudo" in text:  # split later, and only those that are kept
-            self.log.sudo_lines.append((candidate.number, text[: sudo_lines.LONGEST]))
+            self.log.sudo_lines.append((candidate.number, text[: sudo_lines.MAX_LINE_LENGTH]))
             return
         text = plain(text)
         around, second, fraction = self.lines.split_at_time(text)
@@ -183,7 +183,7 @@ class _CandidateReader:
             return
         moment = self.log.clock.read_text(second, fraction, header.offset_s)
         self.log.add(moment, candidate.number, candidate.begin, header, event)
-        if moment is None and header.format == "corosync-2" and event.kind in _ANSWERED:
+        if moment is None and header.format == "corosync-2" and event.kind in _MEMBERSHIP_KINDS:
             self.undated.append(len(self.log.times) - 1)
         elif moment is not None and self.undated:
             self.log.date(self.undated, moment)
@@ -197,11 +197,11 @@ class _CandidateReader:
         self, text: str, anchors: tuple[int, ...], around: AroundTime | None
     ) -> tuple[_LineContent, str | None, str | None]:
         """Return the content of a line that is not in the cache, its time and the fraction; cache the content."""
-        as_before = self.lines.split_as_before(text)
+        as_before = self.lines.split_with_last_format(text)
         header, second, fraction, message = as_before or self.lines.split(text)
         content = _line_content(header, message, self.matcher.match(message, anchors))
         if as_before and len(text) <= _LONGEST_CACHED:  # `around` is of that format
-            if len(self.contents) >= _MOST_CACHED:
+            if len(self.contents) >= _MAX_CACHED:
                 self.contents.clear()
             self.contents[around] = content
         return content, second, fraction
@@ -219,7 +219,7 @@ class _CandidateReader:
     def _count_unmatched(self, text: str, number: int) -> None:
         entry = self.log.input
         entry.undecoded_count += 1
-        if len(entry.undecoded) < EXAMPLES:
+        if len(entry.undecoded) < MAX_EXAMPLES:
             entry.undecoded.append(Evidence(entry.path, number, text[:EXAMPLE_LENGTH]))
 
     def _add_record(self, message: MatchedMessage, groups: dict[str, str], moment: LineTime | None) -> bool:
@@ -251,7 +251,7 @@ def operation_key(groups: dict[str, str]) -> tuple[str, str, str]:
     return groups.get("resource", ""), groups.get("operation", ""), groups.get("interval_ms", "")
 
 
-def name_format(log: ParsedLog) -> None:
+def set_majority_format(log: ParsedLog) -> None:
     """Set a file's format to the most common format of its lines."""
     known = [name for name, _ in log.formats.most_common() if name not in ("unknown", "dated")]
     log.input.format = known[0] if known else ("dated" if "dated" in log.formats else None)

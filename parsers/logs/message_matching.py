@@ -10,12 +10,12 @@ from ha_report.incident.model.core import OperationRecord
 from ha_report.knowledge.base import cached_by_site, patterns, site
 from ha_report.knowledge.model import Pattern
 from parsers.logs import unknown_errors
-from parsers.logs.operation_records import REPORTED_BY, operation_of, plausible, rc_of, record_of
+from parsers.logs.operation_records import REPORTED_BY, has_plausible_numbers, operation_of, rc_of, record_of
 from parsers.logs.scan import Scanner
 
 # Characters of a message that are searched: libqb writes 4,096 at most, heartbeat's cl_log 5,120, rsyslog 8,192.
-LONGEST = 8192
-_MOST_CACHED = 20_000  # messages
+MAX_MESSAGE_LENGTH = 8192
+_MAX_CACHED = 20_000  # messages
 
 
 class EventFields(NamedTuple):
@@ -93,17 +93,17 @@ class MessageMatcher:
         cached = self._cache
         if text in cached:
             return cached[text]
-        if len(cached) >= _MOST_CACHED:
+        if len(cached) >= _MAX_CACHED:
             cached.clear()
         message = cached[text] = self._first_match(text, anchors)
         return message
 
     def _first_match(self, text: str, anchors: tuple[int, ...]) -> MatchedMessage | None:
         # The space lets anchors that begin with one match at the start, too.  rsyslog writes a tab as #011.
-        searched = f" {text[:LONGEST]}".replace("#011", "\t")
+        searched = f" {text[:MAX_MESSAGE_LENGTH]}".replace("#011", "\t")
         for row in self._rows.get(anchors) or self._rows_of(anchors):
             groups = row.match(searched)
-            if groups is not None and plausible(groups):
+            if groups is not None and has_plausible_numbers(groups):
                 return matched_message(row.kind, groups, text)
         return None
 

@@ -10,7 +10,7 @@ except ImportError:
 Buffer = bytes | bytearray | memoryview
 Hits = list[tuple[int, int]]  # where an anchor ends, and its number; in order
 NEWLINE = b"\n"
-LONGEST_LINE = 1 << 20  # bytes of a line that are kept; the rest is dropped
+MAX_LINE_BYTES = 1 << 20  # bytes of a line that are kept; the rest is dropped
 
 
 class CandidateLine(NamedTuple):
@@ -50,6 +50,6 @@ def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[Cand
             end = len(block)
         number += count(block, NEWLINE, counted, first)
         counted = first
-        text = bytes(block[first : min(end, first + LONGEST_LINE)])
+        text = bytes(block[first : min(end, first + MAX_LINE_BYTES)])
         candidates.append(CandidateLine(number, text, (anchor,), before + first))
     return candidates

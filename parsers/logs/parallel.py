@@ -10,12 +10,12 @@ from itertools import accumulate, groupby, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.files.compression import DAMAGE, is_compressed
+from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
 from ha_report.incident.model.core import InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
 from parsers.logs.clock import add_years
-from parsers.logs.log_file import EXAMPLES, UNPACKED_RATIO, name_format, operation_key, read_log
+from parsers.logs.log_file import MAX_EXAMPLES, UNPACKED_RATIO, operation_key, read_log, set_majority_format
 from parsers.logs.message_matching import anchors_of, message_matcher
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
@@ -57,10 +57,10 @@ def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress)
         # So all processes end at about the same time.
         largest_first = sorted(range(len(tasks)), key=lambda number: -sizes[tasks[number].number])
         parts = map_in_processes(_read, tasks, min(jobs, len(tasks)), largest_first)
-    return _joined(logs, _counted(tasks, parts, sizes, on_read), jobs)
+    return _joined(logs, _with_progress(tasks, parts, sizes, on_read), jobs)
 
 
-def _counted(
+def _with_progress(
     tasks: Sequence[_Task], parts: Iterable[ParsedLog], sizes: Sequence[int], on_read: OnRead
 ) -> Iterator[tuple[_Task, ParsedLog]]:
     """Yield each task with its result, and report how much is read."""
@@ -83,21 +83,21 @@ def _size(log: Log) -> int:
 
 def _tasks(number: int, log: Log, jobs: int) -> Iterator[_Task]:
     """Yield the parts of a log, in order."""
-    offsets = _borders(log, jobs)
+    offsets = _split_offsets(log, jobs)
     if not offsets:
         yield _Task(number, log, None)
     for index, (begin, end) in enumerate(pairwise(offsets)):
         yield _Task(number, log, slice(begin, end), None if index else slice(offsets[0], offsets[-1]))
 
 
-def _borders(log: Log, jobs: int) -> list[int]:
+def _split_offsets(log: Log, jobs: int) -> list[int]:
     """Return the line-aligned byte offsets at which to split a plain file; empty if it is read whole."""
     try:
         if is_compressed(log.path):
             return []
         with log.path.open("rb") as file:
             begin, end = (log.section.begin, log.section.end) if log.section else (0, log.path.stat().st_size)
-            parts = _parts_of(end - begin, jobs)
+            parts = _part_count(end - begin, jobs)
             if log.section is None and parts <= 1:
                 return []
             offsets = [begin]
@@ -110,7 +110,7 @@ def _borders(log: Log, jobs: int) -> list[int]:
         return []
 
 
-def _parts_of(size: int, jobs: int) -> int:
+def _part_count(size: int, jobs: int) -> int:
     """Return the number of parts: equally many for each process, and few, since each begins with empty caches."""
     if jobs == 1:
         return 1
@@ -127,7 +127,7 @@ def _read(task: _Task) -> ParsedLog:
         whole = task.whole if task.part else slice(0, log.input.bytes)
         if whole and whole.stop - whole.start >= PROBED_SIZE and log.places.passed:  # it is plain
             probe_log(task.log.path, log, whole.start, whole.stop)
-    except DAMAGE as problem:
+    except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"not read to its end: {problem}"
     return log
 
@@ -139,13 +139,13 @@ def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs:
         whole = next(pieces)
         for part in pieces:
             join(whole, part)
-            event_limit.make_room(whole)
+            event_limit.trim_if_full(whole)
         yield _completed(logs[number], whole, jobs)
 
 
 def _completed(log: Log, whole: ParsedLog, jobs: int) -> ParsedLog:
     """Return the log with its facts copied to the file's entry in the report."""
-    name_format(whole)
+    set_majority_format(whole)
     if log.section is not None:
         _place_section(whole, log.path, log.section, jobs)
     read, entry = whole.input, log.input
@@ -185,7 +185,7 @@ def _place_section(whole: ParsedLog, path: Path, section: LogSection, jobs: int)
 
 
 def _join_inputs(whole: InputFile, part: InputFile) -> None:
-    whole.undecoded = (whole.undecoded + part.undecoded)[:EXAMPLES]
+    whole.undecoded = (whole.undecoded + part.undecoded)[:MAX_EXAMPLES]
     whole.undecoded_count += part.undecoded_count
     whole.bytes += part.bytes
     whole.lines += part.lines

@@ -18,7 +18,7 @@ from parsers.logs.window import LogSection
 
 @dataclass
 class ParsedLog:
-    """The content of one log.  Its times are naive (see parsers.logs.clock); DatedLog makes instants of them."""
+    """The content of one log.  Its times are naive (see parsers.logs.clock); DatedLog converts them to UTC."""
 
     input: InputFile
     clock: FileClock = field(default_factory=FileClock)
@@ -36,7 +36,7 @@ class ParsedLog:
     epochs: list[tuple[int, int]] = field(default_factory=list)  # event index, its time in seconds since 1970
     sudo_lines: list[tuple[int, str]] = field(default_factory=list)  # with their numbers; they make no events
     expected_rcs: dict[tuple[str, str, str], int] = field(default_factory=dict)  # by operation, of the latest request
-    # In a later part of a file: indexes of the results whose request may stand in an earlier part.
+    # In a later part of a file: indexes of the results whose request may appear in an earlier part.
     unrequested: list[int] | None = None
     hosts: Counter[str] = field(default_factory=Counter)  # that wrote the candidate lines
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote lines
@@ -72,13 +72,13 @@ class ParsedLog:
         self.event_fields.append(event)
 
     def keep(self, kept: list[int]) -> None:
-        """Remove all events but those with these indexes, which ascend."""
+        """Keep only the events with these indexes, which must be ascending."""
         for name in ("times", "lines", "headers", "event_fields"):
             column = getattr(self, name)
             setattr(self, name, [column[index] for index in kept])
         self.begins = array("q", (self.begins[index] for index in kept))
         self.absolute, self.dated = (bytearray(flags[index] for index in kept) for flags in (self.absolute, self.dated))
-        new_index = {index: place for place, index in enumerate(kept)}
+        new_index = {index: position for position, index in enumerate(kept)}
         self.records = [
             (new_index[index], record, timed) for index, record, timed in self.records if index in new_index
         ]
@@ -87,13 +87,13 @@ class ParsedLog:
             self.unrequested = [new_index[index] for index in self.unrequested if index in new_index]
 
     def placed(self, record: OperationRecord, index: int, time_us: int | None) -> OperationRecord:
-        """Return the record of a message with a time, and with the node, the resource and the line of an event."""
+        """Return `record` with `time_us`, and with the node, resource and source line of the event at `index`."""
         event, source = self.event_fields[index], Source(self.input.path, self.lines[index])
         resource = event.resource or record.resource
         return record._replace(node=event.node, resource=resource, time_us=time_us, source=source)
 
     def date(self, indexes: list[int], moment: LineTime) -> None:
-        """Give events without a time the one of a later line."""
+        """Assign `moment`, the time of a later line, to the events at `indexes`."""
         for index in indexes:
             self.times[index], self.absolute[index], self.dated[index] = moment
 

@@ -40,7 +40,7 @@ def logs_outside(heads: Sequence[LogHead], window: ReadWindow) -> set[int]:
 
 
 def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:
-    """Remove from the files of a rotated log the events that an older one has, too, and return their lines.
+    """Remove the events that an older file of the same rotated log also has; return their source lines.
 
     logrotate's copytruncate leaves such lines, and so does a copy from before the rotation.
     """
@@ -57,12 +57,12 @@ def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:
 
 
 def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us: int) -> Iterator[Source]:
-    """Remove from `newer` what `older` has between these times, and yield its lines."""
+    """Remove the events that `older` also has in this period from `newer`, and yield their source lines."""
     tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LOG_LINES_APART, reversed(older))
-    shared, kept = Counter(map(_content, tail)), []
+    shared, kept = Counter(map(_event_key, tail)), []
     for event in newer:
-        if event.time_us and event.time_us <= end_us and shared[_content(event)] > 0:
-            shared[_content(event)] -= 1
+        if event.time_us and event.time_us <= end_us and shared[_event_key(event)] > 0:
+            shared[_event_key(event)] -= 1
             yield Source(event.file, event.line)
         else:
             kept.append(event)
@@ -72,25 +72,25 @@ def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us
 def remove_quoted(outputs: Sequence[list[Event]], logs: Sequence[list[Event]]) -> set[Source]:
     """Remove from the outputs of commands, such as `systemctl status`, the events that a log has, too; return their lines."""
     texts = {event.text for events in outputs for event in events}
-    logged = {_to_the_second(event) for events in logs if texts for event in events if event.text in texts}
+    logged = {_key_by_second(event) for events in logs if texts for event in events if event.text in texts}
     quoted: set[Source] = set()
     for events in outputs:
-        quoted.update(Source(event.file, event.line) for event in events if _to_the_second(event) in logged)
-        events[:] = [event for event in events if _to_the_second(event) not in logged]
-        logged.update(map(_to_the_second, events))
+        quoted.update(Source(event.file, event.line) for event in events if _key_by_second(event) in logged)
+        events[:] = [event for event in events if _key_by_second(event) not in logged]
+        logged.update(map(_key_by_second, events))
     return quoted
 
 
-def _to_the_second(event: Event) -> tuple[object, ...]:
+def _key_by_second(event: Event) -> tuple[object, ...]:
     return event.time_us and event.time_us // SECOND, event.writer, event.text
 
 
-def _content(event: Event) -> tuple[object, ...]:
+def _event_key(event: Event) -> tuple[object, ...]:
     return event.time_us, event.writer, event.program, event.pid, event.text
 
 
 def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]:
-    """Yield the numbers of one log's files that lie outside, as the beginning of the next file shows."""
+    """Yield the numbers of a log's compressed files outside the window; each file ends where the next begins."""
     begins = [(head, moment) for head in group if (moment := first_time(head.text)) is not None]
     if len({moment.dated for _, moment in begins}) > 1 or len({head.modified_us for head, _ in begins}) < len(begins):
         return  # their order is not certain

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
 from parsers.logs.anchor_search import Finder, finder
-from parsers.logs.newlines import LONGEST_LINE, Buffer, CandidateLine, lines_with, newlines, next_line
+from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, lines_with, newlines, next_line
 
 BLOCK = 1 << 19  # bytes read at a time
 _STEP = 1 << 18  # bytes between line number checkpoints
@@ -64,7 +64,7 @@ def blocks_of(readinto: Callable[[memoryview], int | None], limit: int | None = 
     All blocks share one buffer, so a block is valid only until the next is requested.  Lines are truncated to
     MAX_LINE_BYTES but keep their newline, so line numbers stay correct.
     """
-    buffer = bytearray(LONGEST_LINE + BLOCK)
+    buffer = bytearray(MAX_LINE_BYTES + BLOCK)
     view, kept, skipping, left = memoryview(buffer), 0, False, limit
     while left != 0 and (got := readinto(view[kept : kept + (BLOCK if left is None else min(BLOCK, left))])):
         end = kept + got
@@ -80,7 +80,7 @@ def blocks_of(readinto: Callable[[memoryview], int | None], limit: int | None = 
             yield view[:cut]
             view[: end - cut] = bytes(view[cut:end])
         kept = end - cut
-        if kept > LONGEST_LINE - 1:
-            kept, skipping = min(kept, LONGEST_LINE), True
+        if kept > MAX_LINE_BYTES - 1:
+            kept, skipping = min(kept, MAX_LINE_BYTES), True
     if kept:
         yield view[:kept]

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import accumulate, islice
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.tolerances import LONG_SILENCE
 from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineReader
@@ -14,11 +14,11 @@ from parsers.text.plain_text import plain
 
 _FIRST_READ = 1 << 12  # bytes read for a probe, at first
 _LONGEST_READ = 1 << 21  # and at most, for very long lines or many lines without a time
-_MOST_TRIED = 16  # lines tried per probe; a service's log may use an unknown time format throughout
-_CLOCK = when_used(rb":\d\d:\d\d")
+_MAX_TRIED = 16  # lines tried per probe; a service's log may use an unknown time format throughout
+_TIME_OF_DAY = lazy_compile(rb":\d\d:\d\d")
 _TAIL = 1 << 15  # bytes in which the last time is searched
 _NEAR = 1 << 11  # bytes; shorter ranges are not subdivided
-_MOST_PROBES = 1 << 15  # per file; a log of many years has many long gaps
+_MAX_PROBES = 1 << 15  # per file; a log of many years has many long gaps
 
 
 class Probe(NamedTuple):
@@ -36,11 +36,11 @@ class Prober:
         self._descriptor = descriptor
         self._lines = LineReader()
         self._clock = FileClock()
-        self._probes_left = _MOST_PROBES
+        self._probes_left = _MAX_PROBES
 
     def probe_after(self, offset: int) -> Probe | None:
         """Return the first line with a time that begins after the byte `offset`; None if there is none near."""
-        for begin, raw in islice(self._lines_with_clock(offset), _MOST_TRIED):
+        for begin, raw in islice(self._lines_with_clock(offset), _MAX_TRIED):
             if (moment := self._time_in(raw)) is not None:
                 return Probe(begin, moment)
         return None
@@ -51,7 +51,7 @@ class Prober:
         while size <= _LONGEST_READ:
             piece = os.pread(self._descriptor, size, offset)
             end = end or (offset and piece.find(b"\n") + 1)
-            while (clock := _CLOCK.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
+            while (clock := _TIME_OF_DAY.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
                 begin, end = piece.rfind(b"\n", 0, clock.end()) + 1, newline + 1
                 yield offset + begin, piece[begin:newline]
             size *= 2
@@ -89,7 +89,7 @@ class Prober:
         yield from self.probes_between(middle, high)
 
 
-class PlaceSearch:
+class OffsetSearch:
     """Finds where in a log times begin, by bisection; each probe narrows the next searches."""
 
     def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[LineTime], int]) -> None:

@@ -22,10 +22,10 @@ _PROBES = 1024
 _MIN_STEP = 1 << 16  # bytes between two probes
 _EDGE_LINES = 200  # searched for the first and the last time of a file
 _TAIL = 1 << 15  # bytes in which the last time is searched
-_CLOSE_BLOCKS = 4  # the first blocks are sampled densely
+_DENSE_BLOCKS = 4  # the first blocks are sampled densely
 _SAMPLES = 256  # per densely sampled block
 _SAMPLE_STEP = 1 << 11  # bytes between them
-_MOST_SAMPLES = 1 << 16  # of one file
+_MAX_SAMPLES = 1 << 16  # of one file
 _LONGEST_LINE = 1 << 12  # bytes of a line that are read
 
 
@@ -88,10 +88,10 @@ class Sampler:
 
     def _sample(self, block: Buffer) -> None:
         """Add the time of the last line, or many times if much time passed since the latest sample."""
-        if self._blocks >= _CLOSE_BLOCKS:
+        if self._blocks >= _DENSE_BLOCKS:
             samples, last = self._log.samples, self._time_at(block, _begin_of_last_line(block))
             span = abs(last.time_us - samples[-1].time_us) if last and samples else 0
-            if span < LONG_SILENCE or len(samples) > _MOST_SAMPLES:
+            if span < LONG_SILENCE or len(samples) > _MAX_SAMPLES:
                 if last:
                     samples.append(last)
                     self._log.usual_gaps[span // _SAMPLES] += _SAMPLES

@@ -8,7 +8,7 @@ keywords.
 import re
 from fnmatch import fnmatchcase
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import decisive_words, site
 from parsers.logs.line_headers import LineHeader
 
@@ -19,7 +19,7 @@ DAEMONS = frozenset(
     " fenced fence_manual cman aisexec gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
 )
 
-GRAVE = ("error", "crit")  # as parsers.logs.line_headers names them; emerg and alert are crit there
+ERROR_LEVELS = ("error", "crit")  # as parsers.logs.line_headers names them; emerg and alert are crit there
 
 # Literals that make a line worth parsing.
 ANCHORS = (
@@ -32,27 +32,27 @@ ANCHORS = (
 )  # fmt: skip
 
 # At debug level the executor logs every monitor run.  Runs that succeeded within a second are ignored.
-ROUTINE_MONITOR = when_used(
+ROUTINE_MONITOR = lazy_compile(
     rb"debug: +(?:\w+:\s+)?(?:\S+_monitor_[1-9]\d*\[\d+\] exited with status 0\b"
     rb"|\S+ monitor \(call \d+, PID \d+\) exited with status 0 \(execution time (?:\d{1,3}ms|0s)"
     rb"|finished - rsc:\S+ action:monitor call_id:\d+ pid:\d+ exit-code:0 exec-time:\d{1,3}ms)"
 )
 
 _SEARCHED = 2048  # characters of a message, for a site's symptoms
-OF_AGENTS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
+AGENT_EVENT_KINDS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
 FENCE_AGENT = "fence_"  # how their names begin; they write to syslog without a level (lib/fencing.py of fence-agents)
 _WITHOUT_LEVEL = frozenset(
     "corosync corosync-qdevice corosync-qnetd dlm_controld boothd boothd-site boothd-arbitrator booth sbd"
     " fenced cman aisexec openais gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
 )
 # Message prefixes of corosync and Pacemaker, which survive when a line is pasted without its header.
-_SUBSYSTEM = when_used(
+_SUBSYSTEM = lazy_compile(
     r"^\s*(?:(?:emerg|alert|crit|error|warning|notice|info|debug)\s+)?\[[A-Z]{2,6} *\] |^\s*pars(?:e|er) error"
 )
-_LEVEL = when_used(
+_LEVEL = lazy_compile(
     r"^\s*(?:\d{4}/\d\d/\d\d_\d\d:\d\d:\d\d\s+)?(?:ERROR|CRIT|EMERG|ALERT|error|crit|emerg|alert|err):\s"
 )
-_TROUBLE = when_used(
+_ERROR_KEYWORDS = lazy_compile(
     r"err(?:or|no)\b|fail|can(?:not|'?t)\b|could ?n[o']t|could only|unable|\bnot?\b|\bnone\b|n't\b|invalid|illegal|refus|reject|denied|missing"
     r"|too (?:long|short|old|many|few|big|small)|drop|ignor|discard|retransmit|exiting|unexpected|timed? ?out|timeout|expired"
     r"|\bdown\b|\blost\b|corrupt|mismatch|differ|unknown|conflict|duplicate|already|denying|outdated|latency"
@@ -96,23 +96,23 @@ def _is_agent(header: LineHeader, name: str) -> bool:
 
 
 def _built_in_kind(header: LineHeader, message: str) -> str | None:
-    if (header.program or "").startswith(FENCE_AGENT) and _TROUBLE.search(message):
+    if (header.program or "").startswith(FENCE_AGENT) and _ERROR_KEYWORDS.search(message):
         return "agent-error"
-    if header.level in GRAVE:
-        return _grave_kind(header)
+    if header.level in ERROR_LEVELS:
+        return _error_kind(header)
     if header.level == "warning" and (header.instance or header.program in _PYTHON_AGENTS):
         return "agent-warning"
-    if _speaks_of_trouble(header, message) or _is_decisive(header, message):
+    if _has_error_keywords(header, message) or _is_decisive(header, message):
         return "daemon-warning"
     return None
 
 
-def is_own_line(header: LineHeader, kind: str) -> bool:
+def is_logged_by_fence_agent(header: LineHeader, kind: str) -> bool:
     """Return whether a fence agent's output was logged by the agent itself, rather than pasted from a terminal."""
     return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT)
 
 
-def _grave_kind(header: LineHeader) -> str | None:
+def _error_kind(header: LineHeader) -> str | None:
     if header.instance or header.format in ("agent", "ha-log-stonith"):
         return "agent-error"
     if header.program in DAEMONS or (header.program is None and header.format in ("qdevice", "headless")):
@@ -120,13 +120,13 @@ def _grave_kind(header: LineHeader) -> str | None:
     return "agent-error" if header.format == "ha-log" or header.program in _AGENTS | _PYTHON_AGENTS else None
 
 
-def _speaks_of_trouble(header: LineHeader, message: str) -> bool:
+def _has_error_keywords(header: LineHeader, message: str) -> bool:
     """Return whether a line without a reliable level, or without a header, contains error keywords."""
     if header.program is None:
         return _LEVEL.match(message) is not None or (
-            _SUBSYSTEM.match(message) is not None and _TROUBLE.search(message) is not None
+            _SUBSYSTEM.match(message) is not None and _ERROR_KEYWORDS.search(message) is not None
         )
-    return header.program in _WITHOUT_LEVEL and header.level != "debug" and _TROUBLE.search(message) is not None
+    return header.program in _WITHOUT_LEVEL and header.level != "debug" and _ERROR_KEYWORDS.search(message) is not None
 
 
 def _is_decisive(header: LineHeader, message: str) -> bool:

@@ -1,9 +1,9 @@
 """Finds the section of a big plain log that a time window needs, by bisection, so that the rest is not read.
 
-The times of some hundred lines show whether the log is in order; if it is not, it is read as a whole.  A line may have
+The times of a few hundred lines show whether the log is in order; if it is not, it is read as a whole.  A line may have
 no zone: then the window is widened by as much as zones differ, unless the user gives the zone.  It may have no year:
-then the year follows from the file's age, and `LogSection.years` lets the caller check it when all files are read.
-The events are filtered exactly later, with the true year and zone.
+then the year follows from the file's age, and `LogSection.years` lets the caller check it when all files are read.  The
+events are filtered exactly later, with the true year and zone.
 """
 
 from datetime import timedelta, tzinfo
@@ -15,11 +15,11 @@ from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX
 from ha_report.times import SECOND, instant
 from parsers.logs.clock import LineTime, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
-from parsers.logs.time_probes import PlaceSearch, Prober
+from parsers.logs.time_probes import OffsetSearch, Prober
 
-MIN_SIZE = 64 << 20  # bytes of a log; a smaller one is read as a whole, which nobody notices
+MIN_SIZE = 64 << 20  # smaller logs are fast enough to read whole
 _PROBES = 256
-_NEAR = 1 << 14  # bytes; precision of a border
+_NEAR = 1 << 14  # precision of the section's boundaries, in bytes
 _READ_SIZE = 1 << 20  # bytes in which lines are counted at a time
 
 
@@ -59,7 +59,7 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
         times = [probe.moment.in_year(years).time_us for probe in probes]
         if not _in_order(times):
             return None
-        search = PlaceSearch(prober, probes, size, lambda moment: moment.in_year(years).time_us)
+        search = OffsetSearch(prober, probes, size, lambda moment: moment.in_year(years).time_us)
         begin_us, end_us = _widened(window, probes[0].moment)
         begin = 0 if begin_us is None else (search.around(begin_us, _NEAR) or (0, 0))[0]
         end = size if end_us is None else (search.around(end_us + 1, _NEAR) or (0, 0))[1]
@@ -75,7 +75,7 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
 
 
 def count_lines_before(path: Path, end: int, threads: int) -> int:
-    """Return how many lines stand before the byte `end` of a file."""
+    """Return how many lines appear before the byte `end` of a file."""
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
 
     borders = [end * part // threads for part in range(threads + 1)]
@@ -95,14 +95,14 @@ def _count_newlines(path: Path, begin: int, end: int) -> int:
 
 
 def _in_order(times: list[int]) -> bool:
-    """Return whether there are enough times, and they only grow."""
+    """Return whether there are enough times, and they are roughly ascending."""
     return len(times) > _PROBES // 4 and all(
         later >= earlier - HOSTS_OUT_OF_ORDER for earlier, later in pairwise(times)
     )
 
 
 def _widened(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:
-    """Return the window with some slack, in the time that the lines of the log show; `moment` is of one of them."""
+    """Return the window with some slack, converted to the log's own time; `moment` is a sample time from the log."""
     zone_known = moment.absolute or window.zone is not None
     slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + MAX_ZONE_OFFSET
     begin_us, end_us = window.begin_us, window.end_us

@@ -30,8 +30,8 @@ from parsers.logs.parsed_log import ParsedLog
 
 _QUARTER_US = QUARTER_S * SECOND
 _LAG = 150  # seconds between a failure and the line that gives its time
-_UNUSUAL = 20  # a gap is notable if it is this many times as long as the usual one of the file
-_FARTHEST_ZONE = 15 * 3600  # no zone is farther from UTC
+_GAP_FACTOR = 20  # a gap is notable if it is this many times as long as the usual one of the file
+_MAX_UTC_OFFSET_S = 15 * 3600  # no zone is farther from UTC
 
 
 class Clues:
@@ -44,7 +44,7 @@ class Clues:
     def add(self, dates: Iterable[int | None], offsets: Iterable[int | None]) -> None:
         """Add the clues that are not None.  An offset that no zone has is damage, and left out."""
         self.dates += [date for date in dates if date is not None]
-        self.offsets += [offset for offset in offsets if offset is not None and abs(offset) <= _FARTHEST_ZONE]
+        self.offsets += [offset for offset in offsets if offset is not None and abs(offset) <= _MAX_UTC_OFFSET_S]
 
     def zone(self) -> tzinfo | None:
         """Return the zone of most clues; None without a clue."""
@@ -273,7 +273,7 @@ class DatedLog:
         if max(gaps, default=0) < LONG_SILENCE:
             return []
         usual = _median(self._log.usual_gaps + Counter(filter(None, gaps)))
-        least = max(LONG_SILENCE, _UNUSUAL * usual)
+        least = max(LONG_SILENCE, _GAP_FACTOR * usual)
         return [edges for edges, gap in zip(pairwise(times), gaps, strict=True) if gap >= least]
 
     def _operation_node(self, record: OperationRecord, host: str | None) -> str | None:

@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND
 from parsers.logs.clock import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.logs.parsed_log import ParsedLog
 from parsers.text.dates import latest_date
 
 _NEARBY = 7 * DAY
-_AUDIT = when_used(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
+_AUDIT = lazy_compile(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
 
 
 class QuotedYear(NamedTuple):
@@ -56,7 +56,7 @@ def year_in_first_lines(head: str) -> QuotedYear | None:
     return None
 
 
-def year_beside_lines(log: ParsedLog, head: str) -> QuotedYear | None:
+def year_from_nearby_date(log: ParsedLog, head: str) -> QuotedYear | None:
     """Infer the year from another date in the text, such as `date` output, within a week of the last line."""
     latest_us = latest_undated(log)
     if latest_us is None or log.input.bytes > len(head.encode()):  # only short texts can be pastes

@@ -12,9 +12,9 @@ from parsers.logs.clock import zone_difference_s
 _SHARED_KINDS = frozenset(
     {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}
 )
-_MOST_REPEATS = 8  # per node; a more frequent event would match at any offset
-_FEWEST = 4  # recurring events that must agree on an offset
-_MOST_NODES = 64  # corosync supports half as many; logs of more hosts are not compared
+_MAX_REPEATS = 8  # per node; a more frequent event would match at any offset
+_MIN_AGREEING_EVENTS = 4  # recurring events that must agree on an offset
+_MAX_NODES = 64  # corosync supports half as many; logs of more hosts are not compared
 
 _Times = dict[tuple[bool, Hashable], list[int]]  # by whether an event is unique, and what happened
 
@@ -34,7 +34,7 @@ def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignm
     The other nodes are the reference; if all are movable, the node with the most events is.
     """
     times = _times_by_node(events)
-    if len(times) > _MOST_NODES:
+    if len(times) > _MAX_NODES:
         return []
     waiting = sorted(times, key=lambda node: (node in movable, -len(times[node]), node))
     shifts: dict[str, int] = {}
@@ -45,7 +45,7 @@ def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignm
         waiting = [node for node in waiting if node not in shifts]
         for peer in settled:
             for node in list(waiting):
-                if agreed := _difference(times[node], times[peer]):
+                if agreed := _zone_shift(times[node], times[peer]):
                     shifts[node] = shifts[peer] + agreed[0]
                     found.append(Alignment(node, peer, shifts[node], agreed[1]))
                     settled.append(node)
@@ -57,15 +57,15 @@ def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
     times: dict[str, _Times] = defaultdict(lambda: defaultdict(list))
     for event in events:
         if event.kind in _SHARED_KINDS and event.writer and event.time_us is not None:
-            known = times[event.writer][_what_happened(event)]
-            if len(known) <= _MOST_REPEATS and not (
+            known = times[event.writer][_event_key(event)]
+            if len(known) <= _MAX_REPEATS and not (
                 known and abs(event.time_us - known[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
             ):
                 known.append(event.time_us)
     return times
 
 
-def _what_happened(event: Event) -> tuple[bool, Hashable]:
+def _event_key(event: Event) -> tuple[bool, Hashable]:
     """Return whether an event is unique, and a key that identifies it in the logs of all nodes."""
     if event.kind == "membership":  # corosync numbers its rings
         return "new membership (" in event.text, (event.kind, event.value)
@@ -76,12 +76,12 @@ def _what_happened(event: Event) -> tuple[bool, Hashable]:
     return False, (event.kind, event.node, event.value)
 
 
-def _difference(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) -> tuple[int, int] | None:
+def _zone_shift(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Times) -> tuple[int, int] | None:
     """Return the seconds to add to a node's times, and how many events agree then; None if that is not clear."""
     votes: Counter[int] = Counter()
     unique: set[int] = set()
     for key in node_times.keys() & peer.keys():
-        if max(len(node_times[key]), len(peer[key])) > _MOST_REPEATS:
+        if max(len(node_times[key]), len(peer[key])) > _MAX_REPEATS:
             continue
         steps = [theirs - ours for ours in node_times[key] for theirs in peer[key]]
         if any(abs(step_us) <= UNIQUE_EVENT_SKEW_S * SECOND for step_us in steps):
@@ -93,4 +93,4 @@ def _difference(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Ti
         votes.update(filter(None, differences))
         unique.update(filter(None, differences) if is_unique else ())
     (best, count), (_, second) = [*votes.most_common(2), (0, 0), (0, 0)][:2]
-    return (best, count) if count > 2 * second and count >= (2 if best in unique else _FEWEST) else None
+    return (best, count) if count > 2 * second and count >= (2 if best in unique else _MIN_AGREEING_EVENTS) else None

@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import FileSystem, MachineFacts
 from ha_report.incident.model.core import Source
 
-_ROW = when_used(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
-_INODES = when_used(r"^Filesystem\s+(?:Type\s+)?Inodes")
-_HEADING = when_used(r"^Filesystem\s")
+_ROW = lazy_compile(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+_INODES = lazy_compile(r"^Filesystem\s+(?:Type\s+)?Inodes")
+_HEADING = lazy_compile(r"^Filesystem\s")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

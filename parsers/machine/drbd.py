@@ -6,20 +6,20 @@ drbd.conf(5) of DRBD 8 and 9.
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.model.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemSetting
 
-_PROC = when_used(
+_PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
 )
-_RESOURCE = when_used(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
-_PEER = when_used(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
-_FIELD = when_used(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum):(\w+)")
-_PROGRESS = when_used(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
-_PIECE = when_used(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
+_RESOURCE = lazy_compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
+_PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
+_FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum):(\w+)")
+_PROGRESS = lazy_compile(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
+_TOKEN = lazy_compile(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
 _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
 
@@ -88,7 +88,7 @@ def _statements(lines: Sequence[str], file: str) -> Iterator[tuple[list[str], st
     """Yield the words before each brace or semicolon, that character, and its line."""
     words: list[str] = []
     for number, line in enumerate(lines, start=1):
-        for piece in () if line.startswith("==> ") else _PIECE.findall(line):  # a bundle's file heading
+        for piece in () if line.startswith("==> ") else _TOKEN.findall(line):  # a bundle's file heading
             if piece in "{};":
                 yield words, piece, Source(file, number)
                 words = []

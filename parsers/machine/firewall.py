@@ -6,35 +6,37 @@ Sources: nft(8), iptables(8), iptables-extensions(8).
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import BlockingRule, MachineFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemSetting
 from parsers.machine.firewall_defaults import closed_tables, closed_zones
 from parsers.machine.firewall_output import outgoing_blocks
 
-_LONGEST = 2000  # characters of a line
+_MAX_LENGTH = 2000  # characters of a line
 _PORTS = r"(?P<first>\d{1,5})(?:[-:](?P<last>\d{1,5}))?"
 _ADDRESS = r"(?P<address>[0-9a-f.:]{3,45})"
 _RULES = (
-    when_used(rf"(?:ip6? [sd]addr {_ADDRESS} )?(?:udp [sd]port {_PORTS} )?(?:drop|reject\b.*)"),
-    when_used(
+    lazy_compile(rf"(?:ip6? [sd]addr {_ADDRESS} )?(?:udp [sd]port {_PORTS} )?(?:drop|reject\b.*)"),
+    lazy_compile(
         rf"-A (?:INPUT|OUTPUT) (?:-[sd] {_ADDRESS}(?:/32|/128)? )?(?:-p udp (?:-m \w+ --[sd]ports? {_PORTS} )?)?-j (?:DROP|REJECT\b.*)"
     ),
 )
-_VERDICT = when_used(r"\b(?:accept|drop|reject|ACCEPT|DROP|REJECT)\b")
-_ANNOTATIONS = when_used(r'counter packets \d+ bytes \d+ | ?\[\d+:\d+\]| # (?:handle \d+|progname ).*| comment "[^"]*"')
-_POLICY = when_used(r"hook input .*policy drop|^(?::|-P )INPUT DROP|^(?:-A INPUT -j )?(?i:drop|reject)\b")
-_LISTED_CHAIN = when_used(r"Chain (\S+) \((?:policy (\w+))?")
+_VERDICT = lazy_compile(r"\b(?:accept|drop|reject|ACCEPT|DROP|REJECT)\b")
+_ANNOTATIONS = lazy_compile(
+    r'counter packets \d+ bytes \d+ | ?\[\d+:\d+\]| # (?:handle \d+|progname ).*| comment "[^"]*"'
+)
+_POLICY = lazy_compile(r"hook input .*policy drop|^(?::|-P )INPUT DROP|^(?:-A INPUT -j )?(?i:drop|reject)\b")
+_LISTED_CHAIN = lazy_compile(r"Chain (\S+) \((?:policy (\w+))?")
 # Packets, bytes, target, protocol, options, interfaces in and out, source, destination, and further conditions.
-_LISTED_RULE = when_used(r"\d+\w? +\d+\w? +(\S+) +(\S+) +(?:-- +)?(\S+) +(\S+) +(\S+) +(\S+) *(.*)")
-_LISTED_PORTS = when_used(r"(udp|tcp|multiport) ([sd])p(?:ts?:|orts )")
+_LISTED_RULE = lazy_compile(r"\d+\w? +\d+\w? +(\S+) +(\S+) +(?:-- +)?(\S+) +(\S+) +(\S+) +(\S+) *(.*)")
+_LISTED_PORTS = lazy_compile(r"(udp|tcp|multiport) ([sd])p(?:ts?:|orts )")
 _PROTOCOLS = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp"}
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the blocking rules, all rules with a verdict, and the tables that deny by default."""
-    rules = list(_in_saved_form([_ANNOTATIONS.sub("", line[:_LONGEST]).strip() for line in lines]))
+    rules = list(_in_saved_form([_ANNOTATIONS.sub("", line[:_MAX_LENGTH]).strip() for line in lines]))
     return MachineFacts(
         blocking_rules=tuple(_blocking(rules, file)),
         firewall_rules=tuple(_verdicts(rules, file)),

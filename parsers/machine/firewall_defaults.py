@@ -8,22 +8,22 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import ClosedFirewall
 from ha_report.incident.model.core import Source
 
 _Chains = dict[str, list[tuple[str, int]]]  # the rules of each chain of a table, with their line numbers
 
 _ALL_PORTS = range(1 << 16)
-_CHAIN = when_used(r"(?:chain |-[ANP] |:)(\S+) ?(.*)")
-_CLOSING = when_used(r"type .* policy drop;|DROP|drop|(?:reject|-j REJECT|-j DROP)\b.*")
-_JUMP = when_used(r"(?:\bjump|\bgoto|-[jg]) (?!(?:ACCEPT|DROP|REJECT|RETURN|LOG)\b)([\w.-]+)")
-_ACCEPTING = when_used(r"(?<!policy )\baccept\b|-j ACCEPT|vmap @")
-_NOT_FOR_NEW_UDP = when_used(
+_CHAIN = lazy_compile(r"(?:chain |-[ANP] |:)(\S+) ?(.*)")
+_DEFAULT_DENY = lazy_compile(r"type .* policy drop;|DROP|drop|(?:reject|-j REJECT|-j DROP)\b.*")
+_JUMP = lazy_compile(r"(?:\bjump|\bgoto|-[jg]) (?!(?:ACCEPT|DROP|REJECT|RETURN|LOG)\b)([\w.-]+)")
+_ACCEPTING = lazy_compile(r"(?<!policy )\baccept\b|-j ACCEPT|vmap @")
+_NOT_FOR_NEW_UDP = lazy_compile(
     r'\biif(?:name)? "?lo\b|-i lo\b|ct status dnat|(?i:state (?!.*\bnew\b).*established)|^(?!.*\budp\b).*\b(?:tcp|sctp|icmp\w*|igmp)\b'
 )
-_DESTINATION_PORTS = when_used(r"dports? (\{[\d, -]+\}|\d[\d,:-]*)")
-_ZONE = when_used(r"\S+(?: \(([a-z, ]+)\))?")
+_DESTINATION_PORTS = lazy_compile(r"dports? (\{[\d, -]+\}|\d[\d,:-]*)")
+_ZONE = lazy_compile(r"\S+(?: \(([a-z, ]+)\))?")
 _HIGH_AVAILABILITY = range(5404, 5413)
 # Common services that open no cluster port; any other service may open any port.
 _OTHER_SERVICES = {
@@ -44,7 +44,7 @@ def closed_tables(rules: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
     """Yield each chain for incoming IPv4 packets that ends in a drop or a reject."""
     for table, chains in _tables(rules).items():
         inputs = [name for name in chains if name == "INPUT" or any("hook input" in text for text, _ in chains[name])]
-        closing = [(name, line) for name in inputs for text, line in chains[name] if _CLOSING.fullmatch(text)]
+        closing = [(name, line) for name in inputs for text, line in chains[name] if _DEFAULT_DENY.fullmatch(text)]
         if closing and "ip6" not in table:
             name, line = closing[-1]
             ports = tuple(ports for text in _reachable_rules(chains, name) for ports in _accepted_ports(text))

@@ -5,25 +5,27 @@ A rule counts only if all its conditions are understood, and no earlier rule may
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import OutgoingBlock
 
 _DESTINATION = r"(?P<destination>[\d.]{7,15}(?:/\d\d?)?)"
 _BLOCKS = (
-    when_used(
+    lazy_compile(
         rf"(?:ip daddr {_DESTINATION} )?(?:(?P<icmp>icmp type echo-request|(?:ip protocol|meta l4proto) icmp) "
         r"|tcp dport (?P<ports>[\d-]+|\{[\d, -]+\}) )?(?:drop|reject\b.*)"
     ),
-    when_used(
+    lazy_compile(
         rf"-A OUTPUT (?:-d {_DESTINATION} )?(?:-p (?P<icmp>icmp) (?:(?:-m icmp --icmp-type|icmptype) (?:8|any) )?"
         r"|-p tcp -m \w+ --dports? (?P<ports>[\d,:]+) )?-j (?:DROP|REJECT\b.*)"
     ),
 )
-_PORT_RANGE = when_used(r"(\d{1,5})(?:[-:](\d{1,5}))?")
-_MAY_ACCEPT = when_used(r"\b(?:accept|jump|goto|return|vmap)\b|-[jg] (?!DROP|REJECT|LOG)")
-_LOCAL_OR_ESTABLISHED = when_used(r'(?i)oif(?:name)? "lo" |OUTPUT -o lo |state (?:related,)?established(?:,related)? ')
-_NEVER_MATCHED = when_used(r"counter packets 0 |^\[0:0\]|^ *0 +0 ")
+_PORT_RANGE = lazy_compile(r"(\d{1,5})(?:[-:](\d{1,5}))?")
+_MAY_ACCEPT = lazy_compile(r"\b(?:accept|jump|goto|return|vmap)\b|-[jg] (?!DROP|REJECT|LOG)")
+_LOCAL_OR_ESTABLISHED = lazy_compile(
+    r'(?i)oif(?:name)? "lo" |OUTPUT -o lo |state (?:related,)?established(?:,related)? '
+)
+_NEVER_MATCHED = lazy_compile(r"counter packets 0 |^\[0:0\]|^ *0 +0 ")
 
 
 def outgoing_blocks(rules: Sequence[str], lines: Sequence[str], file: str) -> Iterator[OutgoingBlock]:

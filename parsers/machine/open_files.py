@@ -12,27 +12,27 @@ Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, OpenFile
 from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
 
 # FD is a number with the access and the lock, or a word such as cwd; columns before it vary with the options.
-_LSOF = when_used(
+_LSOF = lazy_compile(
     r"(?P<process>\S+)\s+(?P<pid>\d{1,9})\s.{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2})\s+(?P<type>REG|DIR|BLK|CHR)\s"
     r"[^/]*?(?P<path>/.*)"
 )
 # lsof adds what it knows of a file: "/srv/a (deleted)", "/mnt (filer:/export)".
-_REMARK = when_used(r" \((?:deleted|stat: .*|readlink: .*|[^()\s]+:/[^()]*)\)$")
-_FUSER_LABEL = when_used(r"(?P<path>/.*?):(?:\s+(?P<row>\S.*))?")
-_FUSER = when_used(
+_REMARK = lazy_compile(r" \((?:deleted|stat: .*|readlink: .*|[^()\s]+:/[^()]*)\)$")
+_FUSER_LABEL = lazy_compile(r"(?P<path>/.*?):(?:\s+(?P<row>\S.*))?")
+_FUSER = lazy_compile(
     r"\S+\s+(?:(?P<pid>\d{1,9})\s+[Ff.][r.][c.][e.][m.]|kernel\s+(?P<kernel>mount|knfsd|swap))\s+(?P<name>\S.*)"
 )
 
 
-class _Asked:
-    """What fuser was asked about, and the processes that it lists."""
+class _FuserQuery:
+    """A path that was passed to fuser, and the processes listed for it."""
 
     def __init__(self, path: str, host: str | None) -> None:
         self._path, self._host = path, host
@@ -40,7 +40,7 @@ class _Asked:
         self._rows: list[OpenFile] = []
 
     def take(self, text: str, source: Source) -> bool:
-        """Read a row; return whether the list may go on."""
+        """Read a row; return whether the list may continue."""
         row = _FUSER.fullmatch(text)
         if row and row["kernel"] == "mount":
             self._mount = row["name"]
@@ -50,31 +50,31 @@ class _Asked:
         return bool(row) or not text
 
     def files(self) -> list[OpenFile]:
-        """Return the rows; with -m, a directory that is not mounted stands for the file system in which it lies."""
+        """Return the rows; with -m, a directory that is not a mount point is replaced by its mount point."""
         if self._mount and self._path.startswith(f"{self._mount.rstrip('/')}/"):
             return [row._replace(path=self._mount) for row in self._rows]
         return self._rows
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the files that processes use: of each process one in each folder."""
-    listed: dict[tuple[str, str], OpenFile] = {}  # by lsof: the first of a process in each folder
-    asked: list[_Asked] = []
-    host, is_of_fuser = None, False
+    """Return the open files, at most one per process and directory."""
+    listed: dict[tuple[str, str], OpenFile] = {}  # by lsof: the first of a process in each directory
+    queries: list[_FuserQuery] = []
+    host, in_fuser_output = None, False
     for number, line in enumerate(lines, start=1):
         text, source = plain(line).strip(), Source(file, number)
         if len(line) > MAX_PROMPT_LENGTH or not text:
             continue
         if prompt := command_in(text):
-            host, is_of_fuser = prompt.host, False
+            host, in_fuser_output = prompt.host, False
         elif row := _LSOF.fullmatch(text):
             path = _REMARK.sub("", row["path"])
-            # A process can have thousands of files open in a folder, and a single one keeps it from being unmounted.
+            # A process can have thousands of files open in a directory, and a single one keeps it from being unmounted.
             folder = path if row["type"] != "REG" else path.rpartition("/")[0]
             listed.setdefault((row["pid"], folder), OpenFile(path, row["process"], int(row["pid"]), host, source))
         elif label := _FUSER_LABEL.fullmatch(text):
-            asked.append(_Asked(label["path"], host))
-            is_of_fuser = asked[-1].take(label["row"] or "", source)
-        elif is_of_fuser:
-            is_of_fuser = asked[-1].take(text, source)
-    return MachineFacts(open_files=(*listed.values(), *(found for each in asked for found in each.files())))
+            queries.append(_FuserQuery(label["path"], host))
+            in_fuser_output = queries[-1].take(label["row"] or "", source)
+        elif in_fuser_output:
+            in_fuser_output = queries[-1].take(text, source)
+    return MachineFacts(open_files=(*listed.values(), *(found for query in queries for found in query.files())))

@@ -12,29 +12,29 @@ Sources: ps(1) and pgrep(1) of procps; dump_tree() of psmisc's pstree.c.
 import re
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, RunningProcess
 from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
 from parsers.text.plain_text import plain
 
-_CALLED = when_used(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
-_HEAD, _ROW = when_used(PS_HEAD), when_used(PS_ROW)
-_PID = when_used(r"\d{1,9}")
-# The command follows the time that the process has used; the time of its start comes before the year, the terminal or that.
+_CALLED = lazy_compile(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
+_HEAD, _ROW = lazy_compile(PS_HEAD), lazy_compile(PS_ROW)
+_PID = lazy_compile(r"\d{1,9}")
+# The command follows the CPU time.  The start time looks alike, but is followed by a year, a TTY or the CPU time.
 _TIME = r"(?:\d+-)?\d+:\d\d(?::\d\d|\.\d\d)?"
-_AFTER_TIME = when_used(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<command>\S.*)")
-_OF_PGREP = when_used(r"(?P<pid>\d{1,9}) (?P<command>\S.*)")
-_BRANCHES = when_used(r"^[\s│|]*(?:[├└]─|[|`]-)?|─[┬─]─|-[+-]-")
-_IN_TREE = when_used(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
+_AFTER_TIME = lazy_compile(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<command>\S.*)")
+_PGREP_ROW = lazy_compile(r"(?P<pid>\d{1,9}) (?P<command>\S.*)")
+_BRANCHES = lazy_compile(r"^[\s│|]*(?:[├└]─|[|`]-)?|─[┬─]─|-[+-]-")
+_IN_TREE = lazy_compile(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
 _Row = tuple[str, str | None, bool | None]  # command line, PID, and whether the process is stopped
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the processes in the lists."""
     found: list[RunningProcess] = []
-    host, program, head = None, "", list[str]()  # of the prompt, the program that it calls, and the columns of ps
+    host, program, head = None, "", list[str]()  # the prompt's host and program, and the columns of ps
     for number, line in enumerate(lines, start=1):
         text, rows = plain(line)[:MAX_PROMPT_LENGTH], list[_Row]()
         if prompt := command_in(text.strip()):
@@ -46,7 +46,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
             program, matches = "pstree", map(_IN_TREE.fullmatch, _BRANCHES.split(text.rstrip()))
             rows = [(row["name"], row["pid"], None) for row in matches if row]
         elif program == "pgrep":
-            rows = [(row["command"], row["pid"], None)] if (row := _OF_PGREP.fullmatch(text.strip())) else []
+            rows = [(row["command"], row["pid"], None)] if (row := _PGREP_ROW.fullmatch(text.strip())) else []
         elif head or _ROW.match(text):
             rows = _row_of_ps(text, head)
         found += [
@@ -60,8 +60,8 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
 def _row_of_ps(text: str, head: list[str]) -> list[_Row]:
     """Read a row of ps: without a heading, the PID is the first number."""
     words = text.split()
-    place = head.index("PID") if head else next(i for i, word in enumerate(words) if word.isdigit())
-    if len(words) <= place or not _PID.fullmatch(words[place]):
+    pid_column = head.index("PID") if head else next(i for i, word in enumerate(words) if word.isdigit())
+    if len(words) <= pid_column or not _PID.fullmatch(words[pid_column]):
         return []
     if not head or head[-2].startswith("TIME"):
         after = _AFTER_TIME.search(text)
@@ -69,13 +69,13 @@ def _row_of_ps(text: str, head: list[str]) -> list[_Row]:
     else:
         command = text.split(None, len(head) - 1)[-1] if len(words) >= len(head) else ""
     state = dict(zip(head, words, strict=False)).get("STAT")
-    return [(command, words[place], state[0] in "Tt" if state else None)]
+    return [(command, words[pid_column], state[0] in "Tt" if state else None)]
 
 
 def _program(command: str) -> str | None:
     """Return the name of the program that a command line runs; None for threads of the kernel and dead processes.
 
-    `ps f` draws a tree before it.  Daemons write what they do behind their name: "postgres: checkpointer".
+    `ps f` draws a tree before the name, and daemons append their activity: "postgres: checkpointer".
     """
     first = next(iter(command.lstrip("|\\_ -").split()), "")
     return None if first[:1] in ("", "[", "(", "<") else first.rstrip(":").rpartition("/")[2] or None

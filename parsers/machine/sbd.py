@@ -6,18 +6,18 @@ the node appear before them.
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemSetting
 
-_SLOT = when_used(
+_SLOT = lazy_compile(
     r"^\d{1,3}\s+(?P<node>[\w.-]+)\s+(?P<message>clear|test|reset|off|exit|crashdump)(?:\s+(?P<sender>[\w.-]+))?\s*$"
 )
-_DISK = when_used(r"(?:^==>|^==Dumping header on disk|\bsbd -d) (?P<disk>/\S+)")
-_TIMEOUT = when_used(r"Timeout \((?P<name>watchdog|msgwait)\) *: *(?P<seconds>\d{1,6})\s*$")
-_WATCHDOG = when_used(r"(?P<device>/dev/watchdog\d{1,3}) identity: (?P<driver>.*)")
-_SETTING = when_used(
+_DISK = lazy_compile(r"(?:^==>|^==Dumping header on disk|\bsbd -d) (?P<disk>/\S+)")
+_TIMEOUT = lazy_compile(r"Timeout \((?P<name>watchdog|msgwait)\) *: *(?P<seconds>\d{1,6})\s*$")
+_WATCHDOG = lazy_compile(r"(?P<device>/dev/watchdog\d{1,3}) identity: (?P<driver>.*)")
+_SETTING = lazy_compile(
     r"""[ \t]*(?:export +)?(?P<name>SBD_[A-Z_]+)=(?:"(?P<double>[^"]*)"|'(?P<single>[^']*)'|(?P<bare>\S*))"""
 )
 

@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import ListeningPort, MachineFacts
 from ha_report.incident.model.core import Source
 
-_LOCAL = when_used(r"^(?P<protocol>tcp|udp)6? .*?\s(?P<address>\S+):(?P<port>\d{1,5})\s+\S+:(?:\*|\d+)")
-_SS_PROCESS = when_used(r'users:\(\("(?P<name>[^"]+)",pid=(?P<pid>\d{1,9})')
-_NETSTAT_PROCESS = when_used(r"\s(?P<pid>\d{1,9})/(?P<name>\S+)\s*$")
+_LOCAL = lazy_compile(r"^(?P<protocol>tcp|udp)6? .*?\s(?P<address>\S+):(?P<port>\d{1,5})\s+\S+:(?:\*|\d+)")
+_SS_PROCESS = lazy_compile(r'users:\(\("(?P<name>[^"]+)",pid=(?P<pid>\d{1,9})')
+_NETSTAT_PROCESS = lazy_compile(r"\s(?P<pid>\d{1,9})/(?P<name>\S+)\s*$")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

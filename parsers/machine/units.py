@@ -5,14 +5,14 @@ Source: print_status_info() of systemd (systemctl-show.c), which shows the exit 
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import EndedUnit, MachineFacts
 from ha_report.incident.model.core import Source
 
 # Without UTF-8, the mark of a failed unit is the letter x.
-_UNIT = when_used(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
-_ACTIVE = when_used(r"^\s+Active: (?P<state>[\w-]+)")
-_ENDED = when_used(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
+_UNIT = lazy_compile(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
+_ACTIVE = lazy_compile(r"^\s+Active: (?P<state>[\w-]+)")
+_ENDED = lazy_compile(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

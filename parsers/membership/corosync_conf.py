@@ -22,18 +22,18 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import ClusterLink, Member
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemSetting
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 
-_BLOCK = when_used(r"(?P<name>[A-Za-z_]+)\s*\{")
-_SETTING = when_used(r"(?P<name>[A-Za-z0-9_.]+)\s*:\s*(?P<value>.*)")
-_ADDRESS = when_used(r"ring(?P<ring>[0-9]{1,2})_addr")
+_BLOCK = lazy_compile(r"(?P<name>[A-Za-z_]+)\s*\{")
+_SETTING = lazy_compile(r"(?P<name>[A-Za-z0-9_.]+)\s*:\s*(?P<value>.*)")
+_ADDRESS = lazy_compile(r"ring(?P<ring>[0-9]{1,2})_addr")
 _SHARED = ("transport", "knet_transport", "mcastport", "mcastaddr", "secauth", "crypto_cipher", "crypto_hash")
-TYPICAL = when_used(r"(?:totem|nodelist|quorum|logging|amf|aisexec)\s*\{")
+SIGNATURE_LINE = lazy_compile(r"(?:totem|nodelist|quorum|logging|amf|aisexec)\s*\{")
 
 
 class _Block(NamedTuple):
@@ -52,7 +52,7 @@ def read(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the facts in corosync.conf."""
     blocks = _blocks(lines, facts)
     for block in blocks:
-        _take(block, facts)
+        _read_block(block, facts)
     if nodes := [block for block in blocks if block.name in ("nodelist.node", "totem.interface.member")]:
         facts.set("nodes", tuple(map(_member, nodes)), nodes[0].source)
     if interfaces := [block for block in blocks if block.name == "totem.interface"]:
@@ -101,7 +101,7 @@ def _blocks(lines: Sequence[StrippedLine], facts: FactsBuilder) -> list[_Block]:
     return blocks
 
 
-def _take(block: _Block, facts: FactsBuilder) -> None:
+def _read_block(block: _Block, facts: FactsBuilder) -> None:
     """Add the settings of a block to the facts."""
     for name, (value, source) in block.values.items():
         match (block.name, name):

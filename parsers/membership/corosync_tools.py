@@ -14,29 +14,29 @@ Sources: corosync's tools/corosync-cfgtool.c and corosync-quorumtool.c of 1.4, 2
 import re
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import ClusterLink, Member
 from ha_report.incident.model.core import Source
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 
-_LOCAL = when_used(r"Local node ID (?P<id>\d{1,10})(?:, transport (?P<transport>\S+))?")
-_LINK = when_used(r"(?:RING|LINK) ID (?P<id>\d+)(?: .*)?")
-_ADDRESS = when_used(r"(?:id|addr)\s*=\s*(?P<address>\S+)")
-_STATUS = when_used(r"status\s*=\s*(?P<state>.*)")
-_PEER = when_used(r"(?:nodeid:?|node)\s+(?P<id>\d{1,10}):\s*(?P<state>.+)")
-_PEER_HEAD = when_used(r"nodeid: (?P<id>\d{1,10})(?: (?:reachable|remote|external).*)?")
-_PEER_LINK = when_used(r"LINK: (?P<id>\d+) \S+ \((?P<address>[^()]*?)->[^()]*\) ?(?P<state>.*?)(?: mtu: .*)?")
-_RAW_STATE = when_used(r"link enabled:(?P<enabled>\d)\s+link connected:(?P<connected>\d)")
-_NOTHING = when_used(r"Printing (?:ring|link) status\.|status:|onwire \(min/max/cur\).*")
-OF_CFGTOOL = when_used(r"Printing (?:ring|link) status\.|Local node ID \d.*")
+_LOCAL = lazy_compile(r"Local node ID (?P<id>\d{1,10})(?:, transport (?P<transport>\S+))?")
+_LINK = lazy_compile(r"(?:RING|LINK) ID (?P<id>\d+)(?: .*)?")
+_ADDRESS = lazy_compile(r"(?:id|addr)\s*=\s*(?P<address>\S+)")
+_STATUS = lazy_compile(r"status\s*=\s*(?P<state>.*)")
+_PEER = lazy_compile(r"(?:nodeid:?|node)\s+(?P<id>\d{1,10}):\s*(?P<state>.+)")
+_PEER_HEAD = lazy_compile(r"nodeid: (?P<id>\d{1,10})(?: (?:reachable|remote|external).*)?")
+_PEER_LINK = lazy_compile(r"LINK: (?P<id>\d+) \S+ \((?P<address>[^()]*?)->[^()]*\) ?(?P<state>.*?)(?: mtu: .*)?")
+_RAW_STATE = lazy_compile(r"link enabled:(?P<enabled>\d)\s+link connected:(?P<connected>\d)")
+_IGNORED_LINE = lazy_compile(r"Printing (?:ring|link) status\.|status:|onwire \(min/max/cur\).*")
+CFGTOOL_SIGNATURE = lazy_compile(r"Printing (?:ring|link) status\.|Local node ID \d.*")
 
-_SETTING = when_used(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
-_MEMBER = when_used(
+_SETTING = lazy_compile(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
+_MEMBER = lazy_compile(
     r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?:[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
 )
-OF_QUORUMTOOL = when_used(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
-_NOT_KEPT = frozenset(
+QUORUMTOOL_SIGNATURE = lazy_compile(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
+_IGNORED_FIELDS = frozenset(
     {
         "Date",
         "Quorum provider",
@@ -49,9 +49,9 @@ _NOT_KEPT = frozenset(
         "Node votes",
     }
 )
-_TABLE = when_used(r"-+|(?:Quorum|Votequorum|Membership) information|Nodeid\s+Votes.*")
+_TABLE = lazy_compile(r"-+|(?:Quorum|Votequorum|Membership) information|Nodeid\s+Votes.*")
 # The quorum device's row; "(votes 1)" is what it could give.  `pcs quorum status` marks nodes as NR also without a device.
-DEVICE_ROW = when_used(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
+DEVICE_ROW = lazy_compile(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
 
 
 def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
@@ -74,7 +74,7 @@ def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
             links.append(ClusterLink(name, found["id"], address, _state(found["state"]), source))
         elif found := _PEER_LINK.fullmatch(text):
             links.append(ClusterLink(found["id"], peer, found["address"], _state_of_peer_link(found["state"]), source))
-        elif not _NOTHING.fullmatch(text):
+        elif not _IGNORED_LINE.fullmatch(text):
             facts.undecoded.append(source)
     facts.values["links"] = tuple(links)
 
@@ -100,7 +100,7 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
             facts.set("local_id", member.id if found["local"] else None, source)
         elif found := DEVICE_ROW.fullmatch(text):
             facts.set("device_votes", int(found["votes"]), source)
-        elif (setting := _SETTING.fullmatch(text)) and _take(setting["name"], setting["value"], source, facts):
+        elif (setting := _SETTING.fullmatch(text)) and _read_setting(setting["name"], setting["value"], source, facts):
             continue
         elif not _TABLE.fullmatch(text):
             facts.undecoded.append(source)
@@ -112,7 +112,7 @@ def _node_id(text: str) -> int | None:
     return int(text, 16) if re.fullmatch(r"0x[0-9a-fA-F]{1,8}", text) else number(text)
 
 
-def _take(name: str, value: str, source: Source, facts: FactsBuilder) -> bool:
+def _read_setting(name: str, value: str, source: Source, facts: FactsBuilder) -> bool:
     """Add a setting to the facts; return whether its name is known."""
     match name:
         case "Quorate":
@@ -130,5 +130,5 @@ def _take(name: str, value: str, source: Source, facts: FactsBuilder) -> bool:
             facts.set("two_node", "2Node" in flags, source)
             facts.set("wait_for_all", "WaitForAll" in flags, source)
         case _:
-            return name in _NOT_KEPT
+            return name in _IGNORED_FIELDS
     return True

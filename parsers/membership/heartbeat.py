@@ -12,24 +12,24 @@ Source: Heartbeat's ha.cf(5), heartbeat/config.c (get_msec); tools/cl_status.c.
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import ClusterLink, Member
 from parsers.membership.builder import FactsBuilder, StrippedLine
 
-_DIRECTIVE = when_used(r"(?P<name>[a-z_]+)(?:\s+|=\s*)(?P<value>(?:[^#\s]+(?:\s+[^#\s]+)*)?)\s*(?:#.*)?")
-_TIME = when_used(r"(?P<number>[0-9]{1,9}(?:\.[0-9]{1,9})?)\s*(?P<unit>ms|us|s|sec|m|min|h)?")
+_DIRECTIVE = lazy_compile(r"(?P<name>[a-z_]+)(?:\s+|=\s*)(?P<value>(?:[^#\s]+(?:\s+[^#\s]+)*)?)\s*(?:#.*)?")
+_TIME = lazy_compile(r"(?P<number>[0-9]{1,9}(?:\.[0-9]{1,9})?)\s*(?P<unit>ms|us|s|sec|m|min|h)?")
 _SECONDS = {"us": 1e-6, "ms": 1e-3, None: 1.0, "s": 1.0, "sec": 1.0, "m": 60.0, "min": 60.0, "h": 3600.0}
 _MEDIA = ("bcast", "ucast", "mcast", "mcast6", "serial")
-OF_HA_CF = when_used(r"(?:keepalive|deadtime|initdead|auto_failback|udpport|crm)(?:\s+|=\s*)[^#\s].*")
-_NOT_KEPT = frozenset(
+HA_CF_SIGNATURE = lazy_compile(r"(?:keepalive|deadtime|initdead|auto_failback|udpport|crm)(?:\s+|=\s*)[^#\s].*")
+_IGNORED_DIRECTIVES = frozenset(
     "keepalive warntime initdead udpport auto_failback logfacility debugfile debug debuglevel use_logd crm baud stonith"
     " stonith_host watchdog ping ping_group hbaping hopfudge deadping respawn apiauth autojoin compression"
     " compression_threshold traditional_compression conn_logd_time logd syslogmsgfmt coredumps cpu_load realtime rtprio"
     " nice_failback uuidfrom msgfmt max_rexmit_delay max_swapouts memreserve release2 pacemaker deadtime_ping include"
     " record_config_changes record_pengine_inputs enable_config_writes quorum_server env normalpoll".split()
 )
-_LINK = when_used(r"(?P<node>\S+) (?P<link>\S+) (?P<state>up|dead)")
-OF_CL_STATUS = when_used(r"Heartbeat is (?:running|stopped) on this machine\.?")
+_LINK = lazy_compile(r"(?P<node>\S+) (?P<link>\S+) (?P<state>up|dead)")
+CL_STATUS_SIGNATURE = lazy_compile(r"Heartbeat is (?:running|stopped) on this machine\.?")
 
 
 def read_ha_cf(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
@@ -51,7 +51,7 @@ def read_ha_cf(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
             facts.set("cluster_name", value or None, source)
         elif name == "logfile":
             facts.set("logfile", value or None, source)
-        elif name not in _NOT_KEPT and not text.startswith("#"):
+        elif name not in _IGNORED_DIRECTIVES and not text.startswith("#"):
             facts.undecoded.append(source)
     facts.values |= {"nodes": tuple(nodes), "links": tuple(links)}
 

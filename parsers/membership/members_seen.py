@@ -1,4 +1,4 @@
-"""Reads which members a node sees, also where the outputs of several nodes stand in one text, each below a shell's prompt.
+"""Reads the members that each node sees; a text may hold the outputs of several nodes, each below a shell prompt.
 
     [root@node01 ~]# corosync-quorumtool -l          node01:~ # crm_node -p
     Nodeid      Votes Name                           node01 node02
@@ -9,7 +9,7 @@ Sources: tools/corosync-quorumtool.c and exec/main.c (runtime.members) of corosy
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, prompt_in
 from ha_report.incident.model.configuration import Member, MembersSeen
 from ha_report.incident.model.node_system import SystemSetting
@@ -17,20 +17,22 @@ from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine
 from parsers.membership.corosync_tools import DEVICE_ROW
 
-_TABLE = when_used(r"Nodeid\s+(?:Votes\s+)?(?:Qdevice\s+)?Name")
-_ROW = when_used(
+_TABLE = lazy_compile(r"Nodeid\s+(?:Votes\s+)?(?:Qdevice\s+)?Name")
+_ROW = lazy_compile(
     r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?:\d{1,6}\s+)?(?:[A-Z]+(?:,[A-Z]+)*\s+)?(?P<name>[\w.:-]+)(?P<local> \(local\))?"
 )
 _DEVICE = ("0", "0x00000000")  # in place of the quorum device's id
-_QUORATE = when_used(r"Quorate:\s*(?P<value>\w+)")
-_KEY = when_used(r"runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.(?P<id>\d{1,10})\.status\b[^=]{0,20}=\s*(?P<status>\w+)")
-_LOADED = when_used(
+_QUORATE = lazy_compile(r"Quorate:\s*(?P<value>\w+)")
+_KEY = lazy_compile(
+    r"runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.(?P<id>\d{1,10})\.status\b[^=]{0,20}=\s*(?P<status>\w+)"
+)
+_LOADED = lazy_compile(
     r"(?P<name>(?:runtime\.config\.)?(?:totem|quorum|nodelist)\.[\w.]+) \((?:str|[ui]\d+)\) = (?P<value>.*)"
 )
-_PARTITION = when_used(r"\bcrm_node\s.{0,80}?(?:-p\b|--partition\b)")
-_KNOWN = when_used(r"(?P<id>\d{1,10}) (?P<name>[\w.-]{1,255}) (?P<state>member|lost)")  # crm_node -l
-_NAMES = when_used(r"[\w.-]{1,255}(?: [\w.-]{1,255}){0,99}")
-TYPICAL = when_used(
+_PARTITION = lazy_compile(r"\bcrm_node\s.{0,80}?(?:-p\b|--partition\b)")
+_KNOWN = lazy_compile(r"(?P<id>\d{1,10}) (?P<name>[\w.-]{1,255}) (?P<state>member|lost)")  # crm_node -l
+_NAMES = lazy_compile(r"[\w.-]{1,255}(?: [\w.-]{1,255}){0,99}")
+SIGNATURE_LINE = lazy_compile(
     rf"{_TABLE.pattern}|\d{{1,10}} [\w.-]{{1,255}} (?:member|lost)|{_KEY.pattern}.*|.*{_PARTITION.pattern}.*"
 )
 
@@ -38,9 +40,9 @@ TYPICAL = when_used(
 def in_outputs(lines: Sequence[StrippedLine]) -> tuple[MembersSeen, ...]:
     """Return the members in each output, in the order of the text."""
     found: list[MembersSeen] = []
-    host, command, quorate = None, "", None  # of the prompt above the present line, and of its output
-    output = ""  # in which the last line was: "begin of table", "table", "keys"
-    for source, text in _without_long(lines):
+    host, command, quorate = None, "", None  # of the prompt above the current line, and of its output
+    output = ""  # the parser's state: "begin of table", "table" or "keys"
+    for source, text in _skip_long_lines(lines):
         if prompt := prompt_in(text):
             host, command = prompt
             quorate, output = None, ""
@@ -51,10 +53,10 @@ def in_outputs(lines: Sequence[StrippedLine]) -> tuple[MembersSeen, ...]:
         elif output.endswith("table") and (row := _ROW.fullmatch(text)):
             if row["id"] not in _DEVICE:
                 local = row["name"] if row["local"] else None
-                _add(found, MembersSeen(host, (row["id"],), source, local, quorate), goes_on=output == "table")
+                _add(found, MembersSeen(host, (row["id"],), source, local, quorate), continues=output == "table")
                 output = "table"
         elif (row := _KEY.match(text)) and row["status"] == "joined":
-            _add(found, MembersSeen(host, (row["id"],), source, quorate=quorate), goes_on=output == "keys")
+            _add(found, MembersSeen(host, (row["id"],), source, quorate=quorate), continues=output == "keys")
             output = "keys"
         elif command and _PARTITION.search(command) and _NAMES.fullmatch(text):
             found.append(MembersSeen(host, tuple(text.split()), source))
@@ -64,9 +66,9 @@ def in_outputs(lines: Sequence[StrippedLine]) -> tuple[MembersSeen, ...]:
     return tuple(found)
 
 
-def _add(found: list[MembersSeen], seen: MembersSeen, *, goes_on: bool) -> None:
-    """Add a member to the present output, or begin a new one."""
-    if goes_on:
+def _add(found: list[MembersSeen], seen: MembersSeen, *, continues: bool) -> None:
+    """Add a member to the current output, or begin a new one."""
+    if continues:
         last = found.pop()
         seen = last._replace(members=last.members + seen.members, local_name=seen.local_name or last.local_name)
     found.append(seen)
@@ -76,7 +78,7 @@ def read_members(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the nodes that Pacemaker knows, with their ids, the votes of a quorum device, and corosync's settings."""
     known: dict[str, list[Member]] = {"member": [], "lost": []}
     loaded = []
-    for source, text in _without_long(lines):
+    for source, text in _skip_long_lines(lines):
         if row := _KNOWN.fullmatch(text):
             known[row["state"]].append(Member(row["name"], int(row["id"]), (), None, source))
         elif (row := DEVICE_ROW.fullmatch(text)) and "device_votes" not in facts.values:
@@ -88,5 +90,5 @@ def read_members(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     facts.values |= {"nodes": tuple(known["member"]), "lost_nodes": tuple(known["lost"]), "loaded": tuple(loaded)}
 
 
-def _without_long(lines: Sequence[StrippedLine]) -> Iterator[StrippedLine]:
+def _skip_long_lines(lines: Sequence[StrippedLine]) -> Iterator[StrippedLine]:
     return (line for line in lines if len(line.text) <= MAX_PROMPT_LENGTH)

@@ -14,12 +14,12 @@ from parsers.text.plain_text import plain
 
 # For each kind of file: the lines that occur only in it, its stack, and its reader.
 _FORMATS = (
-    (corosync_tools.OF_QUORUMTOOL, "corosync", corosync_tools.read_quorumtool),
-    (corosync_tools.OF_CFGTOOL, "corosync", corosync_tools.read_cfgtool),
-    (heartbeat.OF_CL_STATUS, "heartbeat", heartbeat.read_cl_status),
-    (corosync_conf.TYPICAL, "corosync", corosync_conf.read),
-    (heartbeat.OF_HA_CF, "heartbeat", heartbeat.read_ha_cf),
-    (members_seen.TYPICAL, None, members_seen.read_members),
+    (corosync_tools.QUORUMTOOL_SIGNATURE, "corosync", corosync_tools.read_quorumtool),
+    (corosync_tools.CFGTOOL_SIGNATURE, "corosync", corosync_tools.read_cfgtool),
+    (heartbeat.CL_STATUS_SIGNATURE, "heartbeat", heartbeat.read_cl_status),
+    (corosync_conf.SIGNATURE_LINE, "corosync", corosync_conf.read),
+    (heartbeat.HA_CF_SIGNATURE, "heartbeat", heartbeat.read_ha_cf),
+    (members_seen.SIGNATURE_LINE, None, members_seen.read_members),
 )
 
 

@@ -14,12 +14,12 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Version, VersionFacts
 from ha_report.incident.model.core import Source
 from parsers.text.plain_text import plain
 
-LONGEST = 1000  # characters of a line; real lines with versions have a few hundred
+MAX_VERSION_LINE = 1000  # characters of a line; real lines with versions have a few hundred
 
 _VERSION = r"(?P<version>[0-9][\w.+:~^-]*)"
 _NAME = r"(?P<name>[A-Za-z][\w.+-]*)"
@@ -79,14 +79,14 @@ PROGRAMS = (
 # A line that consists of a list: "added afterwards: cluster-glue 1.0.9 (git glue-1.0.9), resource-agents 3.9.2".
 # Versions in sentences are not read: they may be other ones, such as the version that fixed a bug.
 _ITEM = rf"{_NAME.replace('?P<name>', '')} [0-9][\w.+:~^-]*(?: \([^()]*\))?"
-_LIST = when_used(rf"(?:[A-Za-z ]+: )?(?P<list>{_ITEM}(?:, {_ITEM})+)")
-_IN_LIST = when_used(rf"{_NAME} {_VERSION}(?: \([^()]*\))?(?:, )?")
-_DISTRIBUTION = when_used(r"PRETTY_NAME=(?P<quoted>.*)|Distribution: (?P<plain>.+)|Description:\t(?P<lsb>.+)")
+_LIST = lazy_compile(rf"(?:[A-Za-z ]+: )?(?P<list>{_ITEM}(?:, {_ITEM})+)")
+_IN_LIST = lazy_compile(rf"{_NAME} {_VERSION}(?: \([^()]*\))?(?:, )?")
+_DISTRIBUTION = lazy_compile(r"PRETTY_NAME=(?P<quoted>.*)|Distribution: (?P<plain>.+)|Description:\t(?P<lsb>.+)")
 _NO_DISTRIBUTION = ("None", "unknown", "")
-_KERNEL = when_used(r"Kernel release: (?P<plain>\S+)|Linux \S+ (?P<uname>[0-9]\S*) .*")
+_KERNEL = lazy_compile(r"Kernel release: (?P<plain>\S+)|Linux \S+ (?P<uname>[0-9]\S*) .*")
 
 
-_PACKAGES, _PROGRAMS = ([(when_used(row.regex), row.name) for row in rows] for rows in (PACKAGES, PROGRAMS))
+_PACKAGES, _PROGRAMS = ([(lazy_compile(row.regex), row.name) for row in rows] for rows in (PACKAGES, PROGRAMS))
 
 
 def read(lines: Sequence[str], file: str) -> VersionFacts:
@@ -96,7 +96,7 @@ def read(lines: Sequence[str], file: str) -> VersionFacts:
     distribution = kernel = None
     for number, raw in enumerate(lines, start=1):
         text, source = plain(raw).strip(), Source(file, number)
-        if not text or len(text) > LONGEST:
+        if not text or len(text) > MAX_VERSION_LINE:
             continue
         if found := _KERNEL.fullmatch(text):
             kernel = kernel or Version(found["plain"] or found["uname"], source)

@@ -7,27 +7,29 @@ recognised by their values.
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Address, Interface
 from ha_report.incident.model.core import Source
 from parsers.recognise import IFCONFIG_HEADS
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"
-_OLD_HEAD = when_used(rf"(?P<name>\S+)\s+(?:{'|'.join(IFCONFIG_HEADS)}):.*")
-_OLD_MAC = when_used(rf"\s(?P<mac>{_MAC})")
-_OLD_INET = when_used(r"inet(?![6\d])[^:\d]{0,20}:\s*(?P<address>[\d.]+).*")
-_OLD_MASK = when_used(r":(?P<mask>(?:255|254|252|248|240|224|192|128|0)(?:\.\d{1,3}){3})\s*$")  # it is the last field
-_OLD_INET6 = when_used(
+_OLD_HEAD = lazy_compile(rf"(?P<name>\S+)\s+(?:{'|'.join(IFCONFIG_HEADS)}):.*")
+_OLD_MAC = lazy_compile(rf"\s(?P<mac>{_MAC})")
+_OLD_INET = lazy_compile(r"inet(?![6\d])[^:\d]{0,20}:\s*(?P<address>[\d.]+).*")
+_OLD_MASK = lazy_compile(
+    r":(?P<mask>(?:255|254|252|248|240|224|192|128|0)(?:\.\d{1,3}){3})\s*$"
+)  # it is the last field
+_OLD_INET6 = lazy_compile(
     r"(?:inet6[^:]{0,20}|[^\s:]{1,20} inet6):\s*(?P<address>[0-9A-Fa-f:.]+)(?:/(?P<prefix>\d{1,3}))?(?:\s+[^\s:]{1,30}:(?P<scope>\S+))?.*"
 )
-_OLD_FLAGS = when_used(r"(?P<flags>(?:\[[^\]]{1,30}\]|[A-Z]+(?: [A-Z]+)*) +)?MTU:(?P<mtu>\d{1,9})\b.*")
-_NEW_HEAD = when_used(r"(?P<name>\S+?): flags=\d+<(?P<flags>[^>]*)>\s+(?:metric \d+\s+)?mtu (?P<mtu>\d{1,9}).*")
-_NEW_INET = when_used(r"inet (?P<address>[\d.]+)\s+[^\d]{1,40}? (?P<mask>[\d.]+).*")
-_NEW_INET6 = when_used(
+_OLD_FLAGS = lazy_compile(r"(?P<flags>(?:\[[^\]]{1,30}\]|[A-Z]+(?: [A-Z]+)*) +)?MTU:(?P<mtu>\d{1,9})\b.*")
+_NEW_HEAD = lazy_compile(r"(?P<name>\S+?): flags=\d+<(?P<flags>[^>]*)>\s+(?:metric \d+\s+)?mtu (?P<mtu>\d{1,9}).*")
+_NEW_INET = lazy_compile(r"inet (?P<address>[\d.]+)\s+[^\d]{1,40}? (?P<mask>[\d.]+).*")
+_NEW_INET6 = lazy_compile(
     r"inet6 (?P<address>[0-9A-Fa-f:.]+)(?:%\S+)?\s+[^\d]{1,40}? (?P<prefix>\d{1,3})(?:\s+[^\d]{1,40}? 0x[0-9a-f]+<(?P<scope>[^<>]*)>)?.*"
 )
-_NEW_MAC = when_used(rf"(?:ether|infiniband) (?P<mac>{_MAC})\b.*")
-_NOT_KEPT = when_used(
+_NEW_MAC = lazy_compile(rf"(?:ether|infiniband) (?P<mac>{_MAC})\b.*")
+_IGNORED_LINE = lazy_compile(
     r"[RT]X[ -]?[^\W\d_]+.*|(?:collisions|衝突)[(:（].*|collisions:.*|loop .*txqueuelen.*|unspec .*"
     r"|(?:Interrupt|Base address|Memory|割り込み|メモリ):.*|device (?:interrupt|memory) .*"
 )
@@ -50,7 +52,7 @@ class IfconfigReader:
         if self._name is None:
             return None
         rows: list[Address | Interface] = [*_interface(text, source, self._name), *_address(text, source, self._name)]
-        return rows if rows or _NOT_KEPT.fullmatch(text) else None
+        return rows if rows or _IGNORED_LINE.fullmatch(text) else None
 
 
 def _interface(text: str, source: Source, name: str) -> Iterator[Interface]:

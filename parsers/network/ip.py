@@ -5,57 +5,57 @@ With -o each address has a single line, in which backslashes replace line ends. 
 
 import re
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Address, Interface, Neighbour, Route
 from ha_report.incident.model.core import Source
 from parsers.network.ifconfig import prefix_of
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:?[0-9A-Fa-f.]*)"
-_HEAD = when_used(r"\d+: (?P<name>[^\s:@]+)(?:@[^\s:]+)?: <(?P<flags>[^>]*)>(?P<rest>.*)")
-_MTU = when_used(r"\bmtu (?P<mtu>\d{1,9})")
-_LINK = when_used(rf"\blink/(?P<type>\S+)(?: (?P<mac>{_MAC}))?")
-_INET = when_used(
+_HEAD = lazy_compile(r"\d+: (?P<name>[^\s:@]+)(?:@[^\s:]+)?: <(?P<flags>[^>]*)>(?P<rest>.*)")
+_MTU = lazy_compile(r"\bmtu (?P<mtu>\d{1,9})")
+_LINK = lazy_compile(rf"\blink/(?P<type>\S+)(?: (?P<mac>{_MAC}))?")
+_INET = lazy_compile(
     rf"(?:\d+: (?P<name>[^\s:@]+)(?:@\S+)?\s+)?inet(?P<six>6)? (?P<address>{_IP})(?:/(?P<prefix>\d{{1,3}}))?"
     rf"(?: peer {_IP}(?:/(?P<peer_prefix>\d{{1,3}}))?)?(?P<rest>(?:\s.*)?)"
 )
-_SCOPE = when_used(r"\bscope (?P<scope>\S+)(?P<words>[^\\\\]*)")
+_SCOPE = lazy_compile(r"\bscope (?P<scope>\S+)(?P<words>[^\\\\]*)")
 _FLAGS = frozenset(
     "secondary temporary dynamic noprefixroute deprecated tentative permanent mngtmpaddr optimistic dadfailed nodad home"
     " autojoin stable-privacy".split()
 )
-_BRIEF = when_used(
+_BRIEF = lazy_compile(
     rf"(?P<name>[^\s@]+)(?:@\S+)?\s{{2,}}(?P<state>UP|DOWN|UNKNOWN|LOWERLAYERDOWN|DORMANT)"
     rf"(?P<rest>(?:\s+(?:(?:{_IP} peer )?{_IP}/\d{{1,3}}|metric \d+))*)"
 )
-_BRIEF_ADDRESS = when_used(rf"(?P<address>{_IP})(?: peer {_IP})?/(?P<prefix>\d{{1,3}})")
-_BRIEF_LINK = when_used(rf"(?P<name>[^\s@]+)(?:@\S+)?\s+[A-Z]+\s+(?P<mac>{_MAC})\s+<(?P<flags>[A-Z,_0-9-]*)>")
-_NOT_KEPT = when_used(
+_BRIEF_ADDRESS = lazy_compile(rf"(?P<address>{_IP})(?: peer {_IP})?/(?P<prefix>\d{{1,3}})")
+_BRIEF_LINK = lazy_compile(rf"(?P<name>[^\s@]+)(?:@\S+)?\s+[A-Z]+\s+(?P<mac>{_MAC})\s+<(?P<flags>[A-Z,_0-9-]*)>")
+_IGNORED_LINE = lazy_compile(
     r"(?:valid_lft|altname|alias|vlan|bond|bridge|bridge_slave|bond_slave|veth|tun|promiscuity)\b.*|[RT]X(?: errors)?: .*|\d+(?: +\d+){3,}"
 )
 
-_ROUTE = when_used(
+_ROUTE = lazy_compile(
     rf"(?P<type>(?:unicast|local|broadcast|multicast|anycast|unreachable|blackhole|prohibit|throw) )?"
     rf"(?P<destination>default|{_IP}(?:/\d+)?)(?P<rest>(?: (?:via|dev|proto|scope|src|metric|table|nhid|inet6?)\b.*)?)"
 )
-_NEXT_HOP = when_used(r"nexthop (?P<rest>.*)")
-_VIA = when_used(rf"\bvia (?:inet6? )?(?P<gateway>{_IP})")
-_WORD_AFTER = {name: when_used(rf"\b{name} (\S+)") for name in ("dev", "scope", "src")}
-_TABLE_ROW = when_used(
+_NEXT_HOP = lazy_compile(r"nexthop (?P<rest>.*)")
+_VIA = lazy_compile(rf"\bvia (?:inet6? )?(?P<gateway>{_IP})")
+_WORD_AFTER = {name: lazy_compile(rf"\b{name} (\S+)") for name in ("dev", "scope", "src")}
+_TABLE_ROW = lazy_compile(
     rf"(?P<destination>default|{_IP})\s+(?P<gateway>{_IP}|\*|-)\s+(?P<mask>[\d.]+)\s+(?P<flags>[A-Z!]+)"
     r"\s+\d+\s+[\d-]+\s+\d+\s+(?P<interface>\S+)"
 )
-_TABLE_HEAD = when_used(
+_TABLE_HEAD = lazy_compile(
     r"Kernel IP routing table|Destination\s+Gateway\s+Genmask\s+.*|Address\s+HWtype\s+HWaddress\s+.*"
 )
 
 _STATES = "PERMANENT|NOARP|REACHABLE|STALE|NONE|INCOMPLETE|DELAY|PROBE|FAILED"
-_NEIGHBOUR = when_used(
+_NEIGHBOUR = lazy_compile(
     rf"(?P<address>{_IP}) dev (?P<interface>\S+)(?: lladdr (?P<mac>{_MAC}))?(?: +(?:router|proxy|extern_learn|managed|proto \S+))*"
     rf"(?: +(?:used|ref|probes) \S+)* +(?P<state>{_STATES})(?: .*)?"
 )
-_ARP = when_used(rf"\S+ \((?P<address>{_IP})\) at (?:(?P<mac>{_MAC})|<incomplete>).* on (?P<interface>\S+)")
-_ARP_ROW = when_used(
+_ARP = lazy_compile(rf"\S+ \((?P<address>{_IP})\) at (?:(?P<mac>{_MAC})|<incomplete>).* on (?P<interface>\S+)")
+_ARP_ROW = lazy_compile(
     rf"(?P<address>{_IP})\s+(?:(?:ether|infiniband)\s+(?P<mac>{_MAC})\s+[A-Z]+|\(incomplete\))\s+(?P<interface>\S+)"
 )
 
@@ -76,7 +76,7 @@ class IpReader:
             rows = take(text, source)
             if rows is not None:
                 return rows
-        return [] if _NOT_KEPT.fullmatch(text) or _TABLE_HEAD.fullmatch(text) else None
+        return [] if _IGNORED_LINE.fullmatch(text) or _TABLE_HEAD.fullmatch(text) else None
 
     def _head(self, text: str, source: Source) -> list[Row] | None:
         found = _HEAD.fullmatch(text)

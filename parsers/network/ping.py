@@ -13,30 +13,30 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Ping, Reply
 from ha_report.incident.model.core import Source
 
 LATE_FACTOR = 10  # a reply is late if it takes this many times as long as the median
 LATE_MS = 1.0  # and at least this long, as a busy processor explains shorter delays
-FEWEST_FOR_LATE = 3  # with fewer timed replies, none counts as late
-MOST_LOST = 100_000  # lost sequence numbers kept per run, since a damaged file may contain any number
+MIN_FOR_LATE = 3  # with fewer timed replies, none counts as late
+MAX_LOST = 100_000  # lost sequence numbers kept per run, since a damaged file may contain any number
 _WRAP = 1 << 16  # the sequence number has 16 bits
 
-_HEAD = when_used(r"PING6? ?(?P<name>[^\s(]+?):?(?: ?\((?P<address>[^()\s]+)\))?(?P<rest>:? .*)?")
-_FROM_ZERO = when_used(r": \d+ data bytes")  # BSD and busybox, which begin with 0
+_HEAD = lazy_compile(r"PING6? ?(?P<name>[^\s(]+?):?(?: ?\((?P<address>[^()\s]+)\))?(?P<rest>:? .*)?")
+_FROM_ZERO = lazy_compile(r": \d+ data bytes")  # BSD and busybox, which begin with 0
 _STAMP = r"(?:\[(?P<stamp>\d{1,12}(?:\.\d+)?)\] )?"
-_REPLY = when_used(
+_REPLY = lazy_compile(
     _STAMP + r"\d+ bytes from (?P<sender>.+?):? (?:icmp_[sr]eq|icmp_req|seq)=(?P<number>\d{1,5})\b(?P<rest>.*)"
 )
-_LOST = when_used(
+_LOST = lazy_compile(
     _STAMP + r"(?:From .+ icmp_seq=(?P<refused>\d{1,5}) .*|no answer yet for icmp_seq=(?P<none>\d{1,5})"
     r"|Request timeout for icmp_seq (?P<timeout>\d{1,5}))"
 )
-_TIME = when_used(r"time[=<](?P<ms>\d+(?:\.\d+)?) ?ms")
-_SUMMARY = when_used(r"(?P<sent>\d{1,9}) packets transmitted, (?P<received>\d{1,9})(?: packets)? received.*")
-_TOOK = when_used(r", time (?P<ms>\d{1,12})ms")
-_NOT_KEPT = when_used(r"--- .+ ping statistics ---|(?:rtt|round-trip) min/avg/max.*|pipe \d+")
+_TIME = lazy_compile(r"time[=<](?P<ms>\d+(?:\.\d+)?) ?ms")
+_SUMMARY = lazy_compile(r"(?P<sent>\d{1,9}) packets transmitted, (?P<received>\d{1,9})(?: packets)? received.*")
+_TOOK = lazy_compile(r", time (?P<ms>\d{1,12})ms")
+_IGNORED_LINE = lazy_compile(r"--- .+ ping statistics ---|(?:rtt|round-trip) min/avg/max.*|pipe \d+")
 
 
 @dataclass(eq=False, repr=False)
@@ -64,7 +64,7 @@ class _Run:
 
     def skip_to(self, number: int) -> None:
         """Continue at `number`; the numbers before it are missing."""
-        if self.last is not None and len(self.lost) < MOST_LOST:
+        if self.last is not None and len(self.lost) < MAX_LOST:
             self.lost.update(range(self.last + 1, number))
         self.last = number if self.last is None else max(number, self.last)
 
@@ -79,7 +79,7 @@ class _Run:
         self.sent, self.received = int(found["sent"]), int(found["received"])
         took = _TOOK.search(found[0])
         self.took_s = int(took["ms"]) / 1000 if took else None
-        if self.first is not None and self.sent <= MOST_LOST:
+        if self.first is not None and self.sent <= MAX_LOST:
             self.skip_to(self.first + self.sent)
 
     def build(self) -> Ping:
@@ -108,7 +108,7 @@ class _Run:
 def _late(replies: list[Reply]) -> Iterator[Reply]:
 
     times = [reply.time_ms for reply in replies if reply.time_ms is not None]
-    if len(times) < FEWEST_FOR_LATE:
+    if len(times) < MIN_FOR_LATE:
         return
     from statistics import median  # noqa: PLC0415 - it loads decimal and fractions
 
@@ -135,7 +135,7 @@ class PingReader:
             self.runs.append(_Run(found["address"] or found["name"], source, first, first - 1))
         elif run and (found := _SUMMARY.fullmatch(text)):
             run.add_summary(found)
-        elif not _NOT_KEPT.fullmatch(text):
+        elif not _IGNORED_LINE.fullmatch(text):
             if run:  # lines of ping may be missing here
                 run.last = run.first = None
             return False

@@ -18,7 +18,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Address, Interface, Neighbour, NetworkFacts, Route
 from ha_report.incident.model.core import Source
 from parsers.network.ifconfig import IfconfigReader
@@ -26,11 +26,13 @@ from parsers.network.ip import IpReader, Row
 from parsers.network.ping import PingReader
 from parsers.text.plain_text import plain
 
-LONGEST = 10_000  # characters of a line that is read: with -br it has all addresses of an interface
+MAX_NETWORK_LINE = 10_000  # characters of a line that is read: with -br it has all addresses of an interface
 _COMMAND_MARKS = ("+ ", "$ ", "# ", "#####")  # before a command, in files with several outputs
-_INTERFACE = when_used(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
-_WHOLE_END = when_used(r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none")
-_BEGUN = when_used(
+_INTERFACE = lazy_compile(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
+_VALID_LAST_LINE = lazy_compile(
+    r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none"
+)
+_PARTIAL_LINE = lazy_compile(
     r"\d+(?::|$)|(?:l|li|lin|i|in|ine|v|va|val|vali|valid_?|valid_l)$|link|valid_lf|inet(?!.* scope \w)"
 )  # the start of a truncated line
 
@@ -46,7 +48,7 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
     has_begun = False
     for number, raw in enumerate(lines, start=1):
         text, source = plain(raw).strip(), Source(file, number)
-        if not text or len(text) > LONGEST or text.startswith(_COMMAND_MARKS):
+        if not text or len(text) > MAX_NETWORK_LINE or text.startswith(_COMMAND_MARKS):
             unknown.clear()
             continue
         found: Sequence[Row] | None = ifconfig.take(text, source)
@@ -67,14 +69,14 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
     )
 
 
-def is_cut(text: str) -> bool:
+def is_truncated(text: str) -> bool:
     """Return whether `ip addr` output is truncated: it ends before a link line or before the address lifetimes."""
     before, _, last = text.rstrip().rpartition("\n")
     last = last.strip()
-    if _WHOLE_END.fullmatch(last) or not _INTERFACE.search(f"{before}\n{last}"):
+    if _VALID_LAST_LINE.fullmatch(last) or not _INTERFACE.search(f"{before}\n{last}"):
         return False
     is_unfinished = _INTERFACE.match(last) or (last.startswith("inet") and "valid_lft" in before)
-    return "\\" not in last and bool(is_unfinished or (not text.endswith("\n") and _BEGUN.match(last)))
+    return "\\" not in last and bool(is_unfinished or (not text.endswith("\n") and _PARTIAL_LINE.match(last)))
 
 
 def _merged(rows: Iterable[tuple[object, _Merged]]) -> tuple[_Merged, ...]:

@@ -9,11 +9,11 @@ widths of the lines decide.  Some terminals copy a broken line as one, with blan
 import itertools
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.status.failed_actions import CONTINUATION, FailedAction, read_failure
-from parsers.status.pasted_lines import MOST_PARTS, StatusLine
+from parsers.status.pasted_lines import MAX_PARTS, StatusLine
 
-_PADDING = when_used(r"(?<=\S) {24,}(?=\S)")
+_PADDING = lazy_compile(r"(?<=\S) {24,}(?=\S)")
 
 
 def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
@@ -32,20 +32,20 @@ def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction
 
 def _without_padding(line: StatusLine) -> list[StatusLine]:
     """Split a line where a terminal padded it with blanks; usually there is only one part."""
-    texts = _PADDING.split(line.bare, maxsplit=MOST_PARTS - 1)
+    texts = _PADDING.split(line.bare, maxsplit=MAX_PARTS - 1)
     if len(texts) == 1:
         return [line]
     return [line._replace(bare=text, indent=0 if index else line.indent, joint="") for index, text in enumerate(texts)]
 
 
 def _most_complete(parts: Sequence[StatusLine]) -> FailedAction | None:
-    return max(map(read_failure, _joined_texts(parts[:MOST_PARTS])), key=_completeness)
+    return max(map(read_failure, _joined_texts(parts[:MAX_PARTS])), key=_completeness)
 
 
 def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
     """Yield the lines that may belong to the entry; after an empty line, only those that cannot begin an entry."""
     after_blank = False
-    for index, line in enumerate(lines[position + 1 : position + MOST_PARTS], start=position + 1):
+    for index, line in enumerate(lines[position + 1 : position + MAX_PARTS], start=position + 1):
         if line.blank:
             after_blank = True
             continue
@@ -57,12 +57,12 @@ def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int
 
 def _joined_texts(parts: Sequence[StatusLine]) -> Iterator[str]:
     """Yield the lines joined in every way, the most likely first."""
-    orders = [_joints(part, after) for part, after in itertools.pairwise(parts)]
+    orders = [_separators(part, after) for part, after in itertools.pairwise(parts)]
     for separators in itertools.product(*orders):
         yield parts[0].bare + "".join(joint + part.bare for joint, part in zip(separators, parts[1:], strict=True))
 
 
-def _joints(part: StatusLine, after: StatusLine) -> tuple[str, str]:
+def _separators(part: StatusLine, after: StatusLine) -> tuple[str, str]:
     return ("", " ") if part.joint == "" and not after.indent else (" ", "")
 
 

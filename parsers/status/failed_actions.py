@@ -15,19 +15,19 @@ import re
 from datetime import timezone, tzinfo
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import COMPLETE, OperationRecord, Source
 from ha_report.incident.operations.return_codes import status_of
 from ha_report.numerals import integer
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time
 
-BULLET = when_used(r"\s*(?:[*+•·-]\s+|\*(?=\w))?")
+BULLET = lazy_compile(r"\s*(?:[*+•·-]\s+|\*(?=\w))?")
 
 _DATE = r"\w{3}\s+\w{3}\s+\d{1,2}\s+\d\d:\d\d:\d\d\s+\d{4}|\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d+)?\s*(?:Z|[+-]\d\d:?\d\d)?"
 _DURATION = r"[\d.]+(?:ms|[dhms])[\d.dhms]*"
 
-OLD_SHAPE = when_used(
+OLD_SHAPE = lazy_compile(
     r"(?P<key>\S+_\d+) \(node=(?P<node>[^\s,]+), call=(?P<call>-?\w+), rc=(?P<rc>-?\d{1,6})"
     r"(?:, status=(?P<status>[^,)]*))?"
     rf"(?:, last-(?:run|rc-change)='?(?P<time>{_DATE})'?)?"
@@ -35,42 +35,42 @@ OLD_SHAPE = when_used(
     r"(?:\s*, queued=(?P<exec>\d+)ms, exec=\d+ms)?"
     r"\s*\): ?(?P<text>.*)"
 )
-DETAIL_SHAPE = when_used(
+DETAIL_SHAPE = lazy_compile(
     r"(?P<key>\S+_\d+) on (?P<node>\S+) '(?P<text>[^']*)' \((?P<rc>-?\d{1,6})\):\s*(?P<rest>call=.*)"
 )
-FRIENDLY_SHAPE = when_used(
+FRIENDLY_SHAPE = lazy_compile(
     r"(?P<resource>\S+) (?:(?P<interval>\S+)-interval )?(?P<operation>[a-z][a-z_-]*) on (?P<node>\S+) "
     r"(?:returned '(?P<text>[^']*)'|could not be executed \((?P<status>[^():]*))(?P<rest>.*)"
 )
-_FRIENDLY_TIMED = when_used(rf"(?P<remark>.*) at (?P<time>{_DATE})(?: after (?P<after>{_DURATION}))?(?![\w.]).*")
+_FRIENDLY_TIMED = lazy_compile(rf"(?P<remark>.*) at (?P<time>{_DATE})(?: after (?P<after>{_DURATION}))?(?![\w.]).*")
 # A terminal may show no more than the beginning of the time: "at Mon Nov 23 02:>".  People replace or translate it.
-_FRIENDLY_UNTIMED = when_used(
+_FRIENDLY_UNTIMED = lazy_compile(
     rf"(?P<remark>.*?)(?: after (?P<after>{_DURATION})| at \w{{3}}(?: \w{{3}}[\w: ]{{0,20}})?[>$]?| at?[>$]"
     r"|(?: at)? (?:\.\.\.|…)(?: .*)?|(?:^|(?<=[)'])) at [^()']{1,60})?"
 )
 # The exit reason after the result.  A bracket that is closed here was opened before the status; "because" is 2.1.2's.
-_FRIENDLY_REASON = when_used(r"(?: \((?P<reason>.*)\)|: (?P<status_reason>.*)\)|\))?(?: because '(?P<because>.*)')?")
+_FRIENDLY_REASON = lazy_compile(r"(?: \((?P<reason>.*)\)|: (?P<status_reason>.*)\)|\))?(?: because '(?P<because>.*)')?")
 
 # The beginning of an entry, long enough to distinguish it from other text.
-ENTRY_START = when_used(
+ENTRY_START = lazy_compile(
     r"\S+_\d+ \(node=\S+, call="
     r"|\S+_\d+ on \S+ '[^']*' \(-?\d+\):"
     r"|\S+ (?:\S+-interval )?[a-z][a-z_-]* on \S+ (?:returned '|could not be executed \()"
 )
 # The beginning of an entry's second or later line.
-CONTINUATION = when_used(
+CONTINUATION = lazy_compile(
     r"\s*(?:,\s*)?(?:exit-?reason|last-rc-change|last-run|queued|exec|status|call)=|\s*\): \S|\s*\(\S|\s*(?:because '|at |after \d)"
 )
 
-_REMARK = when_used(r"\s{2,}|\s+(?=#|<|/|\()(?!\(failed\)|\(degraded\))")
-_STATUS = when_used(r"status='?(.*?)'?(?=,|$)")
-_REASON = when_used(
+_REMARK = lazy_compile(r"\s{2,}|\s+(?=#|<|/|\()(?!\(failed\)|\(degraded\))")
+_STATUS = lazy_compile(r"status='?(.*?)'?(?=,|$)")
+_REASON = lazy_compile(
     r"exit-?reason='(.*?)'(?=\s*,(?:\s*(?:#|<|//).*?)?\s*(?:last-rc-change|last-run|queued|exec)=|\s*,?\s*$)"
 )
-_REASON_THEN_REMARK = when_used(r"exit-?reason='([^']*)'")
-_CALL = when_used(r"call=(-?\d+)")
-_TIME = when_used(r"last-(?:rc-change|run)='([^']*)'")
-_EXEC = when_used(r"\bexec=(\d+)ms")
+_REASON_THEN_REMARK = lazy_compile(r"exit-?reason='([^']*)'")
+_CALL = lazy_compile(r"call=(-?\d+)")
+_TIME = lazy_compile(r"last-(?:rc-change|run)='([^']*)'")
+_EXEC = lazy_compile(r"\bexec=(\d+)ms")
 
 
 class FailedAction(NamedTuple):

@@ -7,21 +7,21 @@ reboot of node02 failed: delegate=node01, client=crmd.95, origin=node01, last-fa
 from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Event, Source
 from parsers.status.pasted_lines import StatusLine
 from parsers.status.printed_times import read_time
 from parsers.text.xml_tree import XmlElement
 
-_ENTRY = when_used(
+_ENTRY = lazy_compile(
     r"(?P<action>\S+) of (?P<node>\S+) (?:by (?P<by>\S+) )?(?:for \S+ )?(?:last )?(?P<ended>failed|successful)"
     r"(?: \((?P<reason>[^()]*(?:\([^()]*\)[^()]*)*)\))?(?::| at (?P<time>\d\S* \S+)|$)(?P<more>.*)"
 )
 # The beginning of an entry's second line, if it has one.
-_SECOND_LINE = when_used(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
-_DELEGATE = when_used(r"\bdelegate=([^\s,]+)")
-_TIME = when_used(r"(?:completed|last-failed|last-successful)='([^']+)'")
-_LATER = when_used(r"\(a later attempt from (\S+) succeeded\)")
+_SECOND_LINE = lazy_compile(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
+_DELEGATE = lazy_compile(r"\bdelegate=([^\s,]+)")
+_TIME = lazy_compile(r"(?:completed|last-failed|last-successful)='([^']+)'")
+_LATER = lazy_compile(r"\(a later attempt from (\S+) succeeded\)")
 _ENDED = {"failed": "failed", "successful": "OK", "success": "OK"}
 
 

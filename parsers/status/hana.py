@@ -9,13 +9,13 @@ Source: SAPHana/test/SAPHanaSR-showAttr of SUSE/SAPHanaSR.
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Snapshot
 
 FORMAT = "hana-attributes"
-_SID = when_used(r"\blpa_(\w+)_lpt\b")
-_ROLES = when_used(r"(?<!\S)\d:[A-Z]:\S*")
-_SYNC_STATE = when_used(r"(?<!\S)(?:PRIM|SOK|SFAIL|SWAIT)(?!\S)")
+_SID = lazy_compile(r"\blpa_(\w+)_lpt\b")
+_ROLES = lazy_compile(r"(?<!\S)\d:[A-Z]:\S*")
+_SYNC_STATE = lazy_compile(r"(?<!\S)(?:PRIM|SOK|SFAIL|SWAIT)(?!\S)")
 
 
 def read(lines: Sequence[str], file: str) -> Snapshot:

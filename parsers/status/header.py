@@ -3,26 +3,28 @@
 import re
 from datetime import tzinfo
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import ClusterFacts
 from parsers.status.printed_times import read_time
 
-_FACT = when_used(
+_FACT = lazy_compile(
     r"(?P<name>Stack|Current DC|Version|Last updated|Cluster name|Using the original execution date of)\s?:(?:\s+(?P<value>.*))?"
 )
 # Pacemaker 3.0 adds pacemakerd's state to the stack.  In "classic openais (with plugin)" the brackets belong to the name.
-_DAEMON_STATE = when_used(r" \((?:Pacemaker|Initializing|Waiting|Invalid|Remote|unknown)[^()]*(?:\([^()]*\)[^()]*)?\)$")
-_DC_VERSION = when_used(r"\(version ([^()]+)\)")
+_DAEMON_STATE = lazy_compile(
+    r" \((?:Pacemaker|Initializing|Waiting|Invalid|Remote|unknown)[^()]*(?:\([^()]*\)[^()]*)?\)$"
+)
+_DC_VERSION = lazy_compile(r"\(version ([^()]+)\)")
 
-_KNOWN = when_used(
+_KNOWN = lazy_compile(
     r"=====+|Last change:.*|Status of pacemakerd:.*"
     r"|\d+ nodes?(?: and \d+ resources?(?: instances?)?)? configured\b.*|\d+ (?:of \d+ )?resources?(?: instances?)? (?:configured|DISABLED)\b.*"
     r"|\*\*\* .*|Resource management is DISABLED.*|The cluster (?:will|has|is)\b.*|No (?:active |inactive )?resources"
     r"|WARNING: .*|No stonith devices and stonith-enabled is not false|(?:Ok|Warning): ?\d.*|CLUSTER (?:OK|WARN).*",
     re.IGNORECASE,
 )
-_COUNTED = when_used(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
-_BEGINNING = when_used(
+_COUNTED = lazy_compile(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
+_BEGINNING = lazy_compile(
     r"=====+|Last updated:|Stack:|Cluster Summary:|Current cluster status:|Cluster name:|Status of pacemakerd:"
 )
 

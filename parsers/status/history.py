@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import tzinfo
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import FailCount, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
@@ -22,15 +22,15 @@ from parsers.status.printed_times import duration_ms, read_time
 INFINITY = "INFINITY"
 _SCORE_INFINITY = 1_000_000
 
-_ATTRIBUTE = when_used(r"(?P<name>\S(?:.*?\S)?)\s+:(?: (?P<value>.*?))?(?:\s+: Connectivity is .*)?")
-_SUMMARY = when_used(
+_ATTRIBUTE = lazy_compile(r"(?P<name>\S(?:.*?\S)?)\s+:(?: (?P<value>.*?))?(?:\s+: Connectivity is .*)?")
+_SUMMARY = lazy_compile(
     r"(?P<resource>\S+?): (?:migration-threshold=(?P<threshold>\S+?)|orphan)(?:\s+fail-count=(?P<count>\S+?))?"
     r"(?:\s+last-failure='?(?P<last>[^']*?)'?)?:?"
 )
-_ORPHAN = when_used(r"Orphan resource: (?P<resource>\S+?):?|(?P<name>\S+?):")
-_OPERATION = when_used(r"\((?P<call>-?\d{1,12})\) (?P<task>[a-z][\w-]*):?(?P<rest>.*)")
-_PAIR = when_used(r"""(?<![a-z-])([a-z-]+)=(?:'([^']*)'|"([^"]*)"|(\S+))""")
-_RESULT = when_used(r"\brc=(?P<rc>-?\d{1,6}) \((?P<rc_text>.*)\)")
+_ORPHAN = lazy_compile(r"Orphan resource: (?P<resource>\S+?):?|(?P<name>\S+?):")
+_OPERATION = lazy_compile(r"\((?P<call>-?\d{1,12})\) (?P<task>[a-z][\w-]*):?(?P<rest>.*)")
+_PAIR = lazy_compile(r"""(?<![a-z-])([a-z-]+)=(?:'([^']*)'|"([^"]*)"|(\S+))""")
+_RESULT = lazy_compile(r"\brc=(?P<rc>-?\d{1,6}) \((?P<rc_text>.*)\)")
 
 
 def read_attribute(bare: str) -> tuple[str, str] | None:

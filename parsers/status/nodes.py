@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import NodeState
 
 _LISTS: dict[str, tuple[str, tuple[str, ...]]] = {
@@ -19,8 +19,8 @@ _LISTS: dict[str, tuple[str, tuple[str, ...]]] = {
     "containers": ("online", ("guest",)),  # 1.1.11: name:resource of the container
     "standby with resource(s) running": ("standby", ()),
 }
-_LIST = when_used(r"(?P<kind>[A-Z][A-Za-z ()]+?) ?:\s*\[(?P<names>[^\]]*)\]?.*")
-_BARE_LIST = when_used(
+_LIST = lazy_compile(r"(?P<kind>[A-Z][A-Za-z ()]+?) ?:\s*\[(?P<names>[^\]]*)\]?.*")
+_BARE_LIST = lazy_compile(
     r"(?P<kind>Online|Standby|Standby with resource\(s\) running|Maintenance|Offline):(?P<names>.*)"
 )  # pcs status nodes
 
@@ -30,19 +30,19 @@ _ROLES: dict[str, tuple[str, ...]] = {
     "ContainerNode": ("guest",),
     "Node": (),
 }
-_NODE = when_used(
+_NODE = lazy_compile(
     r"(?P<kind>Node|RemoteNode|GuestNode|ContainerNode) (?P<name>\S+?)(?: \((?P<id>[^()]*)\))?:(?: +(?P<state>.*?):?)?"
 )
-_STATE = when_used(
+_STATE = lazy_compile(
     r"(?P<state>online|OFFLINE(?: \((?:standby|maintenance)\))?|standby(?: \(on-fail\))?|maintenance|pending"
     r"|UNCLEAN \((?:online|offline|pending)\))(?: \(with active resources\))?(?: \(health is \w+\))?(?:, feature set .*)?",
     re.IGNORECASE,
 )
 # "* Node node01:" and "* Node: node01 (1):" above a node's attributes or history.
-_HEADING = when_used(r"Node:? (?P<name>\S+?)(?: \([^()]*\))?:?(?: +\w+=\S+)?")
+_HEADING = lazy_compile(r"Node:? (?P<name>\S+?)(?: \([^()]*\))?:?(?: +\w+=\S+)?")
 
 
-_IDS = when_used(r" \(\d+\)")  # after the names in `pcs status --full`
+_IDS = lazy_compile(r" \(\d+\)")  # after the names in `pcs status --full`
 
 
 class NodeFlags(NamedTuple):

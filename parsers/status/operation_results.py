@@ -6,7 +6,7 @@ names, lib/pengine/unpack.c (unpack_rsc_op, remap_operation) for which operation
 
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import CANCELLED, COMPLETE, PENDING, TIMED_OUT
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed
 
@@ -50,7 +50,7 @@ STATUS_WORDS = frozenset(text.lower() for text in STATUS_TEXT.values()) | {
     "no executor connection",
 }
 
-KEY = when_used(r"(?P<resource>\S+)_(?P<operation>[a-z]+(?:-[a-z]+)*)_(?P<interval>\d{1,15})")
+KEY = lazy_compile(r"(?P<resource>\S+)_(?P<operation>[a-z]+(?:-[a-z]+)*)_(?P<interval>\d{1,15})")
 
 
 def rc_of(text: str | None) -> int | None:

@@ -9,22 +9,22 @@ import itertools
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.status.failed_actions import BULLET, ENTRY_START
 
 NARROWEST_TERMINAL = 80  # shorter lines were broken by a mail program, which breaks between words
-MOST_PARTS = 6  # lines that a printed line may be broken into
+MAX_PARTS = 6  # lines that a printed line may be broken into
 
-_CONTROL = when_used(r"[\x00-\x08\x0b-\x1f\x7f\ufeff\u200b]")
-_ESCAPES_AND_CONTROL = when_used(
+_CONTROL = lazy_compile(r"[\x00-\x08\x0b-\x1f\x7f\ufeff\u200b]")
+_ESCAPES_AND_CONTROL = lazy_compile(
     r"(?:\x1b|\^\[)\[[0-9;?]*[ -/]*[@-~]"  # colours and other escape sequences, also as ^[
     r"|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[()][A-Z0-9]|" + _CONTROL.pattern
 )
-_QUOTED = when_used(r"(?:> ?)+")
+_QUOTED = lazy_compile(r"(?:> ?)+")
 
 AGENT = r"(?:ocf|lsb|stonith|systemd|upstart|service|heartbeat|nagios)::?[^\s()]+"
 # How lines of crm_mon begin.  Any other line may be the rest of the line before it.
-_BEGINNING = when_used(
+_BEGINNING = lazy_compile(
     r"[*+•·-]\s|=====|\*\*\*|$"
     r"|[A-Za-z][\w ()/-]*:\s*(?:\[|$)"  # headings, and lists of nodes
     r"|(?:Stack|Current DC|Version|Last updated|Last change|Cluster name|Status of pacemakerd|Node|Resource Group|WARNING)\b[^:]*:"
@@ -34,8 +34,8 @@ _BEGINNING = when_used(
     rf"|\S.*\({AGENT}(?: ORPHANED)?\)|\S+: (?:migration-threshold=|orphan)|\S+ +:\s"
     rf"|(?:{ENTRY_START.pattern})|\S+_\d+ (?:on |\(node=)"
 )
-_OPEN = when_used(rf"\[[^\[\]]*$|='[^']*$|\({AGENT}\):$|Current DC: (?!NONE)(?!.*(?:quorum|NONE)).*$")
-_ENTRY = when_used(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval )?[a-z_-]+ on \S+ (?:returned|could)")
+_OPEN = lazy_compile(rf"\[[^\[\]]*$|='[^']*$|\({AGENT}\):$|Current DC: (?!NONE)(?!.*(?:quorum|NONE)).*$")
+_ENTRY = lazy_compile(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval )?[a-z_-]+ on \S+ (?:returned|could)")
 
 
 class StatusLine(NamedTuple):
@@ -60,7 +60,7 @@ def has_control_characters(text: str) -> bool:
     return _CONTROL.search(text) is not None or ("^[" in text and _ESCAPES_AND_CONTROL.search(text) is not None)
 
 
-def restored(lines: Sequence[str]) -> list[StatusLine]:
+def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
     """Return the lines as crm_mon printed them."""
     raw = [_line(number, text) for number, text in enumerate(lines, start=1)]
     width = _terminal_width(raw)
@@ -73,7 +73,9 @@ def restored(lines: Sequence[str]) -> list[StatusLine]:
 def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
     """Return the width of the terminal that broke lines; None if no line is broken."""
     widths = [
-        line.width for line, following in itertools.pairwise(lines) if line.bare and line.begins and _is_rest(following)
+        line.width
+        for line, following in itertools.pairwise(lines)
+        if line.bare and line.begins and _is_continuation(following)
     ]
     widest = max(widths, default=0)
     if widest + 1 in (80, 100, 120, 132):
@@ -81,7 +83,7 @@ def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
     return widest if widest >= NARROWEST_TERMINAL else None
 
 
-def _is_rest(line: StatusLine) -> bool:
+def _is_continuation(line: StatusLine) -> bool:
     return not line.blank and not line.begins and line.indent <= 1
 
 
@@ -100,7 +102,7 @@ def _line(number: int, raw: str) -> StatusLine:
 
 
 # In running text, the heading of the list and its first entry share a line.
-_HEADING = when_used(r"^Failed (?:[Rr]esource )?[Aa]ctions:\s+(?:[*+•]\s*)?(?=\S+_\d+ (?:on |\(node=))")
+_HEADING = lazy_compile(r"^Failed (?:[Rr]esource )?[Aa]ctions:\s+(?:[*+•]\s*)?(?=\S+_\d+ (?:on |\(node=))")
 
 
 def _begins(bare: str, *, bullet: bool) -> bool:
@@ -111,7 +113,7 @@ def _joined(lines: list[StatusLine]) -> Iterator[StatusLine]:
     position = 0
     while position < len(lines):
         line, taken = lines[position], 1
-        while taken < MOST_PARTS and position + taken < len(lines) and _continues(line, lines[position + taken]):
+        while taken < MAX_PARTS and position + taken < len(lines) and _continues(line, lines[position + taken]):
             line = _join(line, lines[position + taken])
             taken += 1
         yield line

@@ -9,7 +9,7 @@ actions of Pacemaker 2.0.3 to 2.1.1, and XML, ISO 8601 with a zone ("2022-04-20 
 import re
 from datetime import datetime, timedelta, timezone, tzinfo
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import microseconds
 from parsers.text.dates import offset_s
 
@@ -18,10 +18,10 @@ MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", 
 # The weekday is not read, as it is often wrong where somebody changed the dates.
 CTIME = r"(?:\w{3},?\s+)?(?P<month>[A-Z][a-z]{2})\s+(?P<day>\d{1,2})\s+(?P<clock>\d{1,2}:\d\d:\d\d)(?:\s+(?P<zone>UTC|GMT|[A-Z]{3,5}))?\s+(?P<year>\d{4})"
 ISO = r"(?P<date>\d{4}-\d\d-\d\d)[ T](?P<iso_clock>\d\d:\d\d:\d\d)(?:[.,](?P<fraction>\d{1,9}))?\s*(?P<offset>Z|[+-]\d\d:?\d\d)?"
-ANY_TIME = when_used(rf"\s*(?:{CTIME}|{ISO})")
+ANY_TIME = lazy_compile(rf"\s*(?:{CTIME}|{ISO})")
 
 UNIT_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "min": 60_000, "s": 1000, "ms": 1}
-DURATION = when_used(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
+DURATION = lazy_compile(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
 
 
 def read_time(text: str | None, zone: tzinfo) -> int | None:

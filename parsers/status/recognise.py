@@ -7,11 +7,11 @@ take too long for many small files.
 from collections.abc import Callable, Iterable
 from functools import cache, lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, text_finder
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.fencing import is_entry
-from parsers.status.pasted_lines import AGENT, has_control_characters, restored
+from parsers.status.pasted_lines import AGENT, has_control_characters, restore_lines
 from parsers.status.sections import HEADINGS, StatusSection, section_of
 
 # Lower-case substrings that indicate each kind of status line.  Two different kinds must occur.
@@ -42,7 +42,7 @@ def _hints() -> tuple[Callable[[str], Iterable[Match]], list[str | None]]:
     return text_finder([hint for hint, _ in hints]), [kind for _, kind in hints]
 
 
-def looks_like(text: str) -> bool:
+def looks_like_status(text: str) -> bool:
     """Return whether the beginning of a file contains output that parsers.status.text can read."""
     return has_hints(text) and has_status_lines(text)
 
@@ -66,18 +66,18 @@ def has_hints(text: str) -> bool:
 # A line that begins one of these sections is enough alone; of the other kinds of lines two are needed.
 _STRONG_SECTIONS = (StatusSection.FAILED, StatusSection.HISTORY, StatusSection.ATTRIBUTES)
 _LINE_KINDS = {
-    "dc": when_used(r"Current DC: \S"),
-    "nodes": when_used(r"(?:Online|OFFLINE|RemoteOnline|GuestOnline) ?: \["),
-    "node": when_used(
+    "dc": lazy_compile(r"Current DC: \S"),
+    "nodes": lazy_compile(r"(?:Online|OFFLINE|RemoteOnline|GuestOnline) ?: \["),
+    "node": lazy_compile(
         r"(?:Node|RemoteNode|GuestNode) \S+(?: \([^()]*\))?: (?:online|OFFLINE|UNCLEAN|standby|pending|maintenance)"
     ),
-    "updated": when_used(r"(?:Last updated|Stack): \S"),
-    "set": when_used(r"Resource Group: \S|(?:Clone|Master/Slave) Set: \S|\w+ (?:container|bundle)(?: set)?: \S+ \["),
-    "resource": when_used(
+    "updated": lazy_compile(r"(?:Last updated|Stack): \S"),
+    "set": lazy_compile(r"Resource Group: \S|(?:Clone|Master/Slave) Set: \S|\w+ (?:container|bundle)(?: set)?: \S+ \["),
+    "resource": lazy_compile(
         rf"\S+(?: \([0-9A-Fa-f.:]+\))?\s+\({AGENT}(?: ORPHANED)?\):?\s+(?:ORPHANED |FAILED |[A-Z][a-z]+)"
     ),
-    "members": when_used(r"(?:Started|Stopped|Masters|Slaves|Promoted|Unpromoted)[\w ()]*: \["),
-    "counts": when_used(r"\d+ (?:[Rr]esources?(?: instances?)?|[Nn]odes?) configured"),
+    "members": lazy_compile(r"(?:Started|Stopped|Masters|Slaves|Promoted|Unpromoted)[\w ()]*: \["),
+    "counts": lazy_compile(r"\d+ (?:[Rr]esources?(?: instances?)?|[Nn]odes?) configured"),
 }
 
 
@@ -85,7 +85,7 @@ _LINE_KINDS = {
 def has_status_lines(text: str) -> bool:
     """Return whether the lines of a text prove that it contains status output."""
     kinds: set[str] = set()
-    for line in restored(text.splitlines()):
+    for line in restore_lines(text.splitlines()):
         section = section_of(line.bare)
         if ENTRY_START.match(line.bare) or section in _STRONG_SECTIONS:
             return True

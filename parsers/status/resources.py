@@ -12,35 +12,35 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import ResourceState
 from parsers.status.pasted_lines import AGENT
 
-_RESOURCE = when_used(
+_RESOURCE = lazy_compile(
     rf"(?P<id>\S+)(?: \((?P<address>[0-9A-Fa-f.:]+)\))?\s+\((?P<agent>{AGENT})(?P<orphan> ORPHANED)?\):?(?P<rest>(?:\s.*)?)"
 )
-_BRIEF = when_used(rf"\d+(?:/\d+)?\s+\({AGENT}\):\s+Active\b.*")
+_BRIEF = lazy_compile(rf"\d+(?:/\d+)?\s+\({AGENT}\):\s+Active\b.*")
 _NAME = (
     r"(?!FAILED\b|ORPHANED\b)[A-Za-z0-9_@][A-Za-z0-9_@.:+-]*"  # ASCII only, since people add remarks in other scripts
 )
-_REST = when_used(
+_REST = lazy_compile(
     r"\s*(?P<orphan>ORPHANED\s+)?(?P<failed>FAILED\b\s*)?"
     r"(?P<role>(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|Starting|Stopping|Migrating|Promoting|Demoting|Monitoring|Unknown)\b)?"
     rf"(?P<node>\s*(?<=\s){_NAME}(?![^\s(\[]))?(?P<more>.*)"
 )
-_NODES = when_used(r"\[(?P<nodes>[^\]]*)\]?\s*$")
-_FLAGS = when_used(r"\(([^()]*)\)")
+_NODES = lazy_compile(r"\[(?P<nodes>[^\]]*)\]?\s*$")
+_FLAGS = lazy_compile(r"\(([^()]*)\)")
 
-_SET = when_used(
+_SET = lazy_compile(
     r"(?P<kind>Resource Group|Clone Set|Master/Slave Set|Container bundle(?: set)?|[A-Za-z]+ container(?: set)?): (?P<id>\S+?)"
     r"(?: \[(?P<child>[^\]]*)\])?(?P<flags>(?: \([^()]*\))*):?"
 )
-_REPLICA = when_used(r"Replica\[\d+\]:?")
-_MEMBERS = when_used(
+_REPLICA = lazy_compile(r"Replica\[\d+\]:?")
+_MEMBERS = lazy_compile(
     r"(?P<role>Started|Stopped|Masters|Slaves|Promoted|Unpromoted|Starting|Stopping)(?: \((?P<flags>[^()]*(?:\([^()]*\))?)\))?: *\[(?P<names>[^\]]*)\]?.*"
 )
 _ROLE = {"Masters": "Master", "Slaves": "Slave"}
-_INSTANCE = when_used(r".+:\d+")
+_INSTANCE = lazy_compile(r".+:\d+")
 
 UNMANAGED = frozenset({"unmanaged", "blocked", "maintenance"})  # each means that the cluster does not manage it
 

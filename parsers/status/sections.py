@@ -3,7 +3,7 @@
 import re
 from enum import Enum, auto
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 
 class StatusSection(Enum):
@@ -47,17 +47,17 @@ _HEADINGS = {
 }  # fmt: skip
 _SECTION_OF = {heading: section for section, headings in _HEADINGS.items() for heading in headings}
 HEADINGS = tuple(_SECTION_OF)  # in lower case
-_HEADING = when_used(r"([A-Za-z][A-Za-z ]+?) ?:")
+_HEADING = lazy_compile(r"([A-Za-z][A-Za-z ]+?) ?:")
 
 # Lines of crm_mon or pcs that the snapshot does not keep.
 _KNOWN = {
-    StatusSection.OTHER: when_used(
+    StatusSection.OTHER: lazy_compile(
         r"[\w.@-]+: +(?:active|inactive|failed|unknown|online|offline|activating|deactivating)\b.*"
         r"|\S+\s+prevents \S+ from running .*on .*|\S+\s+(?:granted|revoked)\b.*|(?:Fencing of failed nodes|STONITH of failed nodes|Cluster is"
         r"|No quorum policy|Resource management|Fencing|Stop all resources)\b.*",
         re.IGNORECASE,
     ),
-    StatusSection.FENCING: when_used(
+    StatusSection.FENCING: lazy_compile(
         r"(?:reboot|off|on|list|status|monitor|'?\w+'?) of \S+ (?:failed|successful|pending|by |for |last |is ).*"
         r"|(?:last-failed|last-successful|completed)='.*|Node \S+ last fenced at: .*|.*\bfenced\b.*|(?:delegate|client|origin)=.*"
     ),

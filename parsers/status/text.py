@@ -8,7 +8,7 @@ and after them is ignored.
 from collections.abc import Sequence
 from datetime import tzinfo
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import NodeState, OperationRecord, Snapshot, Source
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
@@ -16,17 +16,17 @@ from parsers.status.failed_action_lines import take_entry
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.header import StatusHeader, begins_snapshot
 from parsers.status.history import failure_in_history, with_history
-from parsers.status.pasted_lines import StatusLine, restored
+from parsers.status.pasted_lines import StatusLine, restore_lines
 from parsers.status.resources import Parent
 from parsers.status.sections import StatusSection, is_known, section_of
 
 FORMAT = "crm_mon-text"
 
 # Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is not a heading.
-_PROMPT = when_used(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
-_HEADING = when_used(r"[A-Z][A-Za-z /-]+:")
+_PROMPT = lazy_compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
+_HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
-_LISTING = when_used(
+_LISTING = lazy_compile(
     r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s+Active\b)"
 )
 
@@ -254,7 +254,7 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
     """Return any earlier snapshots that contradict the newest one, followed by the newest."""
     reader = SnapshotReader(file, zone)
-    printed = restored(lines)
+    printed = restore_lines(lines)
     position = 0
     while position < len(printed):
         position += reader.take(printed, position)
@@ -270,12 +270,12 @@ def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
 
 def _contradicts(snapshot: Snapshot, other: Snapshot) -> bool:
     """Return whether each of two outputs shows all nodes offline that the other one shows online."""
-    online, offline = _split(snapshot)
-    other_online, other_offline = _split(other)
+    online, offline = _online_and_offline(snapshot)
+    other_online, other_offline = _online_and_offline(other)
     return bool(online) and bool(other_online) and online <= other_offline and other_online <= offline
 
 
-def _split(snapshot: Snapshot) -> tuple[set[str], set[str]]:
+def _online_and_offline(snapshot: Snapshot) -> tuple[set[str], set[str]]:
     """Return the names of the nodes that are online, and of those that are offline."""
     offline = {node.name for node in snapshot.nodes if "offline" in (node.state or "").lower()}
     return {node.name for node in snapshot.nodes} - offline, offline

@@ -38,20 +38,26 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     summary = root.find("summary") or XmlElement("summary", {}, root.line)
     snapshot = Snapshot(file, FORMAT, _update_time(summary, zone), _facts(summary))
     snapshot.is_cut_off = (root.find("resources") or root).is_cut_off
-    snapshot.nodes = [_node(node) for node in _below(root, "nodes", "node") if node.get("name")]
+    snapshot.nodes = [_node(node) for node in _section_children(root, "nodes", "node") if node.get("name")]
     snapshot.resources = without_duplicates(_resources(root))
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
     snapshot.attributes = {
-        name: _attributes(node) for node in _below(root, "node_attributes", "node") if (name := node.get("name"))
+        name: _attributes(node)
+        for node in _section_children(root, "node_attributes", "node")
+        if (name := node.get("name"))
     }
     snapshot.fail_counts = [count for name, history in _histories(root) if (count := _fail_count(name, history))]
     snapshot.fencings = list(fencing_events(root.find("fence_history"), file, zone))
-    records = [record for failure in _below(root, "failures", "failure") if (record := _failure(failure, file, zone))]
+    records = [
+        record
+        for failure in _section_children(root, "failures", "failure")
+        if (record := _failure(failure, file, zone))
+    ]
     snapshot.operations = with_history(records, _history(root, file, zone))
     return snapshot
 
 
-def _below(root: XmlElement, section: str, tag: str) -> Iterator[XmlElement]:
+def _section_children(root: XmlElement, section: str, tag: str) -> Iterator[XmlElement]:
     parent = root.find(section)
     return parent.findall(tag) if parent else iter(())
 
@@ -98,7 +104,9 @@ def _resources(root: XmlElement) -> Iterator[ResourceState]:
     """Yield a state for each resource and each node where it is active."""
     section = root.find("resources")
     to_read: list[tuple[XmlElement, str | None, str | None]] = [(section, None, None)] if section else []
-    to_read += [(node, None, node.get("name")) for node in _below(root, "nodes", "node")]  # with --group-by-node
+    to_read += [
+        (node, None, node.get("name")) for node in _section_children(root, "nodes", "node")
+    ]  # with --group-by-node
     while to_read:
         element, parent, node = to_read.pop(0)
         if element.is_cut_off and element.tag in ("resource", "clone", "bundle"):
@@ -130,7 +138,7 @@ def _attributes(node: XmlElement) -> dict[str, str]:
 
 
 def _histories(root: XmlElement) -> Iterator[tuple[str, XmlElement]]:
-    for node in _below(root, "node_history", "node"):
+    for node in _section_children(root, "node_history", "node"):
         for history in node.findall("resource_history"):
             yield node.attrib.get("name", ""), history
 

@@ -11,24 +11,24 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from itertools import pairwise
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import ListedBoot, Panic, SystemFacts
 from ha_report.times import microseconds
 from parsers.system.local_times import NodeTime
 
 _TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ([A-Z]{2,5}|[+-]\d{2,4})"
-_OF_JOURNAL = when_used(rf" *-?\d+ [0-9a-f]{{32}} \S+ {_TIME}\W+\S+ {_TIME}")
-_OF_WTMP = when_used(r"reboot +system boot +\S+ +\w{3} (\w{3} +\d+ \d\d:\d\d:\d\d \d{4})")
+_JOURNAL_BOOT = lazy_compile(rf" *-?\d+ [0-9a-f]{{32}} \S+ {_TIME}\W+\S+ {_TIME}")
+_WTMP_BOOT = lazy_compile(r"reboot +system boot +\S+ +\w{3} (\w{3} +\d+ \d\d:\d\d:\d\d \d{4})")
 _WRITTEN = "# written at "  # before each file that our collector prints
 _TITLE = "# /var/crash/"  # of a section of supportconfig
-_FOLDER = when_used(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
-_PANIC = when_used(r"Kernel panic - not syncing: (.{1,200})")
-_FAULT = when_used(
+_FOLDER = lazy_compile(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
+_PANIC = lazy_compile(r"Kernel panic - not syncing: (.{1,200})")
+_FAULT = lazy_compile(
     r"(?:\] |^)((?:watchdog: )?BUG: .{1,120}|kernel BUG at \S+|general protection fault|Unable to handle kernel .{1,80})"
 )
-_MODULE = when_used(r"\b(?:RIP|pc) ?:.{0,60}\+0x[0-9a-f]+/0x[0-9a-f]+ \[(\w+)\]")
-_REPORT = 150  # lines of the kernel's report on the fault that led to a panic
+_MODULE = lazy_compile(r"\b(?:RIP|pc) ?:.{0,60}\+0x[0-9a-f]+/0x[0-9a-f]+ \[(\w+)\]")
+_OOPS_LINES = 150  # lines of the kernel's report on the fault that led to a panic
 
 
 def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
@@ -36,9 +36,9 @@ def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     found = []
     for number, line in enumerate(lines, start=1):
         first_us = last_us = None
-        if match := _OF_JOURNAL.match(line):
+        if match := _JOURNAL_BOOT.match(line):
             first_us, last_us = _instant(match[1], time, match[2]), _instant(match[3], time, match[4])
-        elif match := _OF_WTMP.match(line):
+        elif match := _WTMP_BOOT.match(line):
             first_us = _instant(match[1], time)
         if first_us is not None:
             found.append(ListedBoot(first_us, last_us, Source(file, number)))
@@ -64,7 +64,7 @@ def panics(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
 
 def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime) -> Iterator[Panic]:
     """Yield the panic of one dump.  With kdump, an oops starts the dump before the kernel has printed that it panics."""
-    report_lines = range(max(begin, end - _REPORT), end)
+    report_lines = range(max(begin, end - _OOPS_LINES), end)
     stated, fault, module = (
         next(((match[1].strip(), Source(file, at + 1)) for at in within if (match := regex.search(lines[at]))), None)
         for regex, within in ((_PANIC, range(begin, end)), (_FAULT, report_lines), (_MODULE, report_lines))

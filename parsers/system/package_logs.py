@@ -14,25 +14,25 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PackageChange, SystemFacts
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 from parsers.text.dates import offset_s
 
-_LONGEST = 500  # characters of a line about one package
+_MAX_LENGTH = 500  # characters of a line about one package
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 _YUM_TIME = r"[A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d"
-_DPKG = when_used(rf"({_TIME}) (install|upgrade|remove|purge) ([^\s:]+)\S* (\S+) (\S+)$")
-_DNF = when_used(
+_DPKG = lazy_compile(rf"({_TIME}) (install|upgrade|remove|purge) ([^\s:]+)\S* (\S+) (\S+)$")
+_DNF = lazy_compile(
     rf"({_TIME})(Z|[+-]\d{{4}}) [A-Z]+ (Installed|Reinstall|Upgraded?|Downgraded?|Erase|Obsoleted): (\S+)$"
 )
-_YUM = when_used(rf"({_YUM_TIME}) (Installed|Updated|Erased): (\S+)$")
-_ZYPP = when_used(rf"({_TIME})\|(install|remove) *\|([^|]+)\|([^|]+)\|")
-_OF_APT = when_used(r"(?:^|, )([^\s:,]{1,200})(?::\w+)? \(([^\s,()]{1,200})(?:, ([^\s,()]{1,200}))?\)")
-_RPM = when_used(r"(?:(\d+):)?(.+)-(\d+:)?([^-]+-[^-]+)\.\w+")
-_PART = when_used(r"(\D*)(\d{0,18})")
+_YUM = lazy_compile(rf"({_YUM_TIME}) (Installed|Updated|Erased): (\S+)$")
+_ZYPP = lazy_compile(rf"({_TIME})\|(install|remove) *\|([^|]+)\|([^|]+)\|")
+_APT_PACKAGE = lazy_compile(r"(?:^|, )([^\s:,]{1,200})(?::\w+)? \(([^\s,()]{1,200})(?:, ([^\s,()]{1,200}))?\)")
+_RPM = lazy_compile(r"(?:(\d+):)?(.+)-(\d+:)?([^-]+-[^-]+)\.\w+")
+_PART = lazy_compile(r"(\D*)(\d{0,18})")
 _ACTIONS = {
     "Install": "installed", "Installed": "installed", "Reinstall": "installed",
     "Upgrade": "upgraded", "Updated": "upgraded", "Downgrade": "downgraded",
@@ -48,7 +48,7 @@ def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
 
 def _matches(pattern: re.Pattern[str], lines: Sequence[str], file: str) -> Iterator[tuple[tuple[str, ...], Source]]:
     for number, line in enumerate(lines, start=1):
-        if match := pattern.match(line[:_LONGEST].rstrip()):
+        if match := pattern.match(line[:_MAX_LENGTH].rstrip()):
             yield match.groups(), Source(file, number)
 
 
@@ -58,7 +58,7 @@ def _dpkg(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCh
         time_us = time.instant(parse_stamp(when))
         if verb in ("install", "upgrade"):
             removed.discard(name)
-            yield _replaced(time_us, name, old if verb == "upgrade" else None, new, source)
+            yield _version_change(time_us, name, old if verb == "upgrade" else None, new, source)
         elif name not in removed:  # a purge follows the removal
             removed.add(name)
             yield PackageChange(time_us, "removed", name, None if old == "<none>" else old, None, source)
@@ -73,7 +73,7 @@ def _apt(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCha
         elif key == "Requested-By":
             user = value.partition(" (")[0]
         elif action := _ACTIONS.get(key):
-            for name, first, second in _OF_APT.findall(value):
+            for name, first, second in _APT_PACKAGE.findall(value):
                 old, new = {"installed": (None, first), "removed": (first, None)}.get(action, (first, second or None))
                 yield PackageChange(time_us, action, name, old, new, Source(file, number), user)
 
@@ -86,7 +86,7 @@ def _dnf(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]
         if verb in _ACTIONS:
             time_us = time.instant(parse_stamp(when, offset=offset_s(zone)))
             waiting[name] = len(changes)
-            changes.append(_of_rpm(time_us, verb, name, version, source))
+            changes.append(_rpm_change(time_us, verb, name, version, source))
         elif (index := waiting.pop(name, None)) is not None and changes[index].action == verb.lower():
             changes[index] = changes[index]._replace(old_version=version)
     return changes
@@ -98,7 +98,7 @@ def _yum(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCha
     versions: dict[str, str | None] = {}
     for ((_, verb, package), source), time_us in zip(rows, times, strict=True):
         name, version = _name_and_version(package)
-        change = _of_rpm(time_us, verb, name, version, source)
+        change = _rpm_change(time_us, verb, name, version, source)
         yield change._replace(old_version=versions.get(name)) if verb == "Updated" else change
         versions[name] = change.new_version
 
@@ -109,13 +109,13 @@ def _zypp(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCh
         time_us, old = time.instant(parse_stamp(when)), versions.pop(name, None)
         if verb == "install":
             versions[name] = version
-            yield _replaced(time_us, name, old, version, source)
+            yield _version_change(time_us, name, old, version, source)
         else:
             versions.update({name: old} if old and old != version else {})  # one of several kernels
             yield PackageChange(time_us, "removed", name, version, None, source)
 
 
-def _of_rpm(time_us: int | None, verb: str, name: str, version: str | None, source: Source) -> PackageChange:
+def _rpm_change(time_us: int | None, verb: str, name: str, version: str | None, source: Source) -> PackageChange:
     old, new = (version, None) if _ACTIONS[verb] == "removed" else (None, version)
     return PackageChange(time_us, _ACTIONS[verb], name, old, new, source)
 
@@ -126,7 +126,7 @@ def _name_and_version(package: str) -> tuple[str, str | None]:
     return (match[2], match[4]) if match and match[4][0].isdigit() else (package, None)
 
 
-def _replaced(time_us: int | None, name: str, old: str | None, new: str, source: Source) -> PackageChange:
+def _version_change(time_us: int | None, name: str, old: str | None, new: str, source: Source) -> PackageChange:
     if old is None or old == new:
         return PackageChange(time_us, "installed", name, None, new, source)
     return PackageChange(time_us, "downgraded" if _is_older(new, old) else "upgraded", name, old, new, source)

@@ -3,22 +3,22 @@
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus, SystemFacts
 from ha_report.times import SECOND
 
 _MODE = r"(?P<mode>[-dbcsp](?:[-r][-w][-xsStT]){3})"
-_COLLECTED = when_used(
+_COLLECTED = lazy_compile(
     rf"{_MODE}\tuid=(?P<uid>\d+)\((?P<owner>[^\t]*)\)\tgid=(?P<gid>\d+)\((?P<group>[^\t]*)\)\t(?P<modified>-?\d{{1,11}})"
     r"\t(?P<changed>-?\d{1,11})\t(?:-|(?P<size>\d{1,20}))\t(?:(?P<checksum>[0-9a-f]+-[0-9a-f]+)|[^\t]*)\t(?P<path>/.*)"
 )
 # With -s the blocks come first, and with -Z the context follows the group.
-_LISTED = when_used(
+_LISTED = lazy_compile(
     rf" *(?:[\d.,]+[KMGT]? +)?{_MODE}[.+]? +\d+ +(?P<owner>\S+) +(?P<group>\S+) +(?:(?:\?|\w+:\S+) +)?(?:\d+, +)?[\d.,]+[KMGT]? "
     r"(?:[A-Z][a-z]{2} [ \d]\d [ \d][\d:]{4}|\d{4}-\d\d-\d\d \d\d:\d\d) (?P<name>.+)"
 )
-_MOST_LISTED = 5000  # paths of one file; the directory of a database can have millions
+_MAX_LISTED = 5000  # paths of one file; the directory of a database can have millions
 _KINDS = {"-": "file", "d": "directory", "b": "block device", "s": "socket"}
 _NO_NAME = "UNKNOWN"  # of stat(1)
 _SPECIAL_BITS = {3: 0o4000, 6: 0o2000, 9: 0o1000}  # by their place in "drwxr-xr-x"
@@ -31,7 +31,7 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
 
 def read_listing(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the paths that `ls -lR` or `ls -ld` lists, but no links.  Their times are too coarse to tell what came first."""
-    return SystemFacts(paths=tuple({row.path: row for row in islice(_listed(lines, file), _MOST_LISTED)}.values()))
+    return SystemFacts(paths=tuple({row.path: row for row in islice(_listed(lines, file), _MAX_LISTED)}.values()))
 
 
 def _listed(lines: Sequence[str], file: str) -> Iterator[PathStatus]:

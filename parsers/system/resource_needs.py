@@ -7,20 +7,20 @@ from collections import defaultdict
 from collections.abc import Sequence
 from html import unescape
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
 from ha_report.placement.cib.values import milliseconds
 
-_LONGEST = 4000  # characters of a line
-_ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* ((?:gid=(\d{1,10}))?.*))")
-_NEED = when_used(r"([a-z-]+)\t([^\t]+)\t(\S.*)")
-_OF_ID = "id\t-\t"
-_GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
-_ENTRY = when_used(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
-_OF_GROUP, _OF_PASSWD = 4, 7  # in a line of /etc/group and of /etc/passwd
-_AGENT = when_used(r"([a-z]+:\S+) (installed|missing)")
-_ATTRIBUTE = when_used(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
+_MAX_LENGTH = 4000  # characters of a line
+_ID = lazy_compile(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* ((?:gid=(\d{1,10}))?.*))")
+_NEED = lazy_compile(r"([a-z-]+)\t([^\t]+)\t(\S.*)")
+_ID_PREFIX = "id\t-\t"
+_GROUP = lazy_compile(r"[=,]\d+\(([^()]+)\)")
+_ENTRY = lazy_compile(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
+_GROUP_FIELDS, _PASSWD_FIELDS = 4, 7  # in a line of /etc/group and of /etc/passwd
+_AGENT = lazy_compile(r"([a-z]+:\S+) (installed|missing)")
+_ATTRIBUTE = lazy_compile(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
 _TRUE = ("1", "true", "yes")
 _GIVEN_BY_PACEMAKER = ("action", "plug", "port")  # to a fence agent
 _Element = tuple[str, dict[str, str]]  # its tag and attributes
@@ -30,7 +30,7 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the accounts, each with its primary group first."""
     found = []
     for number, line in enumerate(lines, start=1):
-        if row := _ID.fullmatch(line[:_LONGEST]):
+        if row := _ID.fullmatch(line[:_MAX_LENGTH]):
             groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
             uid, gid = (int(text) if text else None for text in (row[2], row[4]))
             found.append(Account(row[1], bool(row[2]), Source(file, number), uid, groups, gid))
@@ -39,8 +39,8 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
 
 def needs(lines: Sequence[str], file: str) -> SystemFacts:
     """Return what each resource uses, the results of the tests, and the accounts that were tested."""
-    rows = ((_NEED.fullmatch(line[:_LONGEST]), Source(file, number)) for number, line in enumerate(lines, start=1))
-    ids = [line.removeprefix(_OF_ID).replace(" ", "\t", 1) if line.startswith(_OF_ID) else "" for line in lines]
+    rows = ((_NEED.fullmatch(line[:_MAX_LENGTH]), Source(file, number)) for number, line in enumerate(lines, start=1))
+    ids = [line.removeprefix(_ID_PREFIX).replace(" ", "\t", 1) if line.startswith(_ID_PREFIX) else "" for line in lines]
     return accounts(ids, file)._replace(
         needs=tuple(Need(row[1], row[2], row[3], source) for row, source in rows if row)
     )
@@ -50,11 +50,11 @@ def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the accounts in a text that has the lines of both /etc/passwd and /etc/group."""
     rows = [(line.split(":"), Source(file, number)) for number, line in enumerate(lines, start=1) if _ENTRY.match(line)]
     names, joined = {}, defaultdict(list)
-    for name, _, gid, members in (fields for fields, _ in rows if len(fields) == _OF_GROUP):
+    for name, _, gid, members in (fields for fields, _ in rows if len(fields) == _GROUP_FIELDS):
         names[gid] = name
         for member in members.split(","):
             joined[member].append(name)
-    users = {fields[0]: (fields[2], fields[3], source) for fields, source in rows if len(fields) == _OF_PASSWD}
+    users = {fields[0]: (fields[2], fields[3], source) for fields, source in rows if len(fields) == _PASSWD_FIELDS}
     return SystemFacts(
         accounts=tuple(
             Account(
@@ -82,7 +82,7 @@ def agents(lines: Sequence[str], file: str) -> SystemFacts:
             found[-1] = found[-1]._replace(parameters=_parameters(found[-1].name, elements), actions=_actions(elements))
             elements = []
         else:
-            pairs = _ATTRIBUTE.findall(line[:_LONGEST])
+            pairs = _ATTRIBUTE.findall(line[:_MAX_LENGTH])
             elements.append((tag, {name: unescape(double or single) for name, double, single in pairs}))
     return SystemFacts(agents=tuple(found))
 

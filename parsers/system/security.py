@@ -6,25 +6,25 @@ Sources: sestatus(8), aa-status(8), and the kernel's list of profiles; the recor
 import re
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Denial, SystemFacts, SystemSetting
 from ha_report.times import SECOND
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 
-_MOST_DENIALS = 5000  # per file; the latest are kept
-_LONGEST = 2000  # characters of a line
-_SELINUX = when_used(r"(?:Current mode|SELinux status): +(enforcing|permissive|disabled)")
-_APPARMOR = when_used(r"apparmor module is (loaded|disabled)\.")
-_PROFILE = when_used(r"(\S.*) \((enforce|complain|kill|unconfined)\)")
-_HEADING = when_used(r"\d+ (?:profiles are in (\w+) mode|process).*")
+_MAX_DENIALS = 5000  # per file; the latest are kept
+_MAX_LENGTH = 2000  # characters of a line
+_SELINUX = lazy_compile(r"(?:Current mode|SELinux status): +(enforcing|permissive|disabled)")
+_APPARMOR = lazy_compile(r"apparmor module is (loaded|disabled)\.")
+_PROFILE = lazy_compile(r"(\S.*) \((enforce|complain|kill|unconfined)\)")
+_HEADING = lazy_compile(r"\d+ (?:profiles are in (\w+) mode|process).*")
 # `ausearch -i` writes the local time in place of the seconds since 1970.
-_RECORD = when_used(
+_RECORD = lazy_compile(
     r"(?:node=\S+ )?type=(?:USER_)?AVC msg=audit\((?:(?P<epoch>\d{1,10})|(?P<month>\d\d)/(?P<day>\d\d)/(?:20)?(?P<year>\d\d)"
     r" (?P<clock>\d\d:\d\d:\d\d))\.(?P<ms>\d{3}):\d+\) ?: .*"
 )
-_DENIED = when_used(r'avc: +denied|apparmor="DENIED"')
+_DENIED = lazy_compile(r'avc: +denied|apparmor="DENIED"')
 
 
 def modes(lines: Sequence[str], file: str) -> SystemFacts:
@@ -35,7 +35,7 @@ def modes(lines: Sequence[str], file: str) -> SystemFacts:
 def _modes(lines: Sequence[str], file: str) -> Iterator[SystemSetting]:
     listed_mode = None  # of the profiles that aa-status lists below a heading
     for number, whole in enumerate(lines, start=1):
-        line, source = whole[:_LONGEST].rstrip(), Source(file, number)
+        line, source = whole[:_MAX_LENGTH].rstrip(), Source(file, number)
         if match := _SELINUX.fullmatch(line):
             yield SystemSetting("SELinux", match[1], source)
         elif match := _APPARMOR.fullmatch(line):
@@ -52,10 +52,10 @@ def denials(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the denials among the records of auditd."""
     found = []
     for number, line in enumerate(lines, start=1):
-        record = _RECORD.match(line[:_LONGEST]) if "AVC " in line else None
+        record = _RECORD.match(line[:_MAX_LENGTH]) if "AVC " in line else None
         if record and _DENIED.search(record[0]) and (second_us := _second_of(record, time)) is not None:
             found.append(Denial(second_us + int(record["ms"]) * 1000, record[0], Source(file, number)))
-    return SystemFacts(denials=tuple(found[-_MOST_DENIALS:]))
+    return SystemFacts(denials=tuple(found[-_MAX_DENIALS:]))
 
 
 def _second_of(record: re.Match[str], time: NodeTime) -> int | None:

@@ -2,17 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import ConfigFile, ConfigLine, FolderEntries, SystemFacts
 
 _HEADING = "==> "
 _PROTECTED = " (not gathered: not every account may read it)"
-_COPIED = when_used(r"(?:^|/)((?:etc|var/lib/pgsql)/.+)")
-_COMMENT = when_used(r"^\s*//.*|\s#.*")
-_INVISIBLE = when_used(r"[\x00-\x08\x0b-\x1f\x7f-\xa0\xad\u2000-\u200f\u202f\u2060\u3000\ufeff]")
-_MOST_SETTINGS = 2000  # of one file; about the 64 kB that our own collector takes
-_ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t")
+_COPIED = lazy_compile(r"(?:^|/)((?:etc|var/lib/pgsql)/.+)")
+_COMMENT = lazy_compile(r"^\s*//.*|\s#.*")
+_INVISIBLE = lazy_compile(r"[\x00-\x08\x0b-\x1f\x7f-\xa0\xad\u2000-\u200f\u202f\u2060\u3000\ufeff]")
+_MAX_SETTINGS = 2000  # of one file; about the 64 kB that our own collector takes
+_ENTRIES = lazy_compile(
+    r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t"
+)
 
 
 def _sections(lines: Sequence[str]) -> Iterator[tuple[str, int, Sequence[str]]]:
@@ -62,11 +64,11 @@ def copied_configuration(lines: Sequence[str], file: str) -> SystemFacts:
     ]
     kept = (
         ConfigLine(path, number if copied else 0, text, Source(file, number), rank)
-        for rank, (number, text) in enumerate(settings[:_MOST_SETTINGS], 1)
+        for rank, (number, text) in enumerate(settings[:_MAX_SETTINGS], 1)
         if text
     )
     return SystemFacts(
-        config_files=(ConfigFile(path, tuple(kept), len(settings) <= _MOST_SETTINGS, Source(file, title)),)
+        config_files=(ConfigFile(path, tuple(kept), len(settings) <= _MAX_SETTINGS, Source(file, title)),)
     )
 
 

@@ -8,7 +8,7 @@ log_command_execution() of sudo-rs.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
@@ -16,23 +16,23 @@ from parsers.logs.line_headers import LineReader
 from parsers.system.local_times import NodeTime
 from parsers.text.plain_text import plain
 
-MOST = 2000  # commands of one file; some services run sudo every second
-LONGEST = 2000  # characters of a line
+MAX_COMMANDS = 2000  # commands of one file; some services run sudo every second
+MAX_LINE_LENGTH = 2000  # characters of a line
 Lines = list[tuple[int, str]]  # with their numbers
-_RAN = when_used(r"(?P<user>[^\s:;]+) : +(?:HOST|TTY|CHROOT|PWD)=.*? ; COMMAND=(?P<command>\S.*)")
+_COMMAND_ENTRY = lazy_compile(r"(?P<user>[^\s:;]+) : +(?:HOST|TTY|CHROOT|PWD)=.*? ; COMMAND=(?P<command>\S.*)")
 
 
-def thinned(lines: Lines) -> Lines:
+def limit_lines(lines: Lines) -> Lines:
     """Keep at most MAX_COMMANDS lines, preferring commands typed at a terminal, and then the latest."""
-    if len(lines) <= MOST:
+    if len(lines) <= MAX_COMMANDS:
         return lines
-    return sorted(sorted(lines, key=lambda line: "TTY=" in line[1] and "TTY=unknown" not in line[1])[-MOST:])
+    return sorted(sorted(lines, key=lambda line: "TTY=" in line[1] and "TTY=unknown" not in line[1])[-MAX_COMMANDS:])
 
 
 def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the commands in a log of logins, or in sudo.txt."""
-    found = [(number, line[:LONGEST]) for number, line in enumerate(lines, start=1) if "COMMAND=" in line]
-    return SystemFacts(sudo_commands=tuple(command for _, command in commands(thinned(found), file, time)))
+    found = [(number, line[:MAX_LINE_LENGTH]) for number, line in enumerate(lines, start=1) if "COMMAND=" in line]
+    return SystemFacts(sudo_commands=tuple(command for _, command in commands(limit_lines(found), file, time)))
 
 
 def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Iterator[tuple[str | None, SudoCommand]]:
@@ -40,6 +40,6 @@ def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Ite
     reader = LineReader()
     for number, text in lines:
         line = reader.read(plain(text))
-        if line.program in ("sudo", "sudo-rs") and (entry := _RAN.match(line.message)):
+        if line.program in ("sudo", "sudo-rs") and (entry := _COMMAND_ENTRY.match(line.message)):
             command = without_private_arguments(entry["command"])
             yield line.host, SudoCommand(time.instant(line.stamp), entry["user"], command, Source(file, number))

@@ -6,25 +6,25 @@ Sources: hosts(5), fstab(5), proc(5) on /proc/mounts, mount(8), sysctl(8), lvm.c
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import VersionFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import HostEntry, Mount, SystemFacts, SystemSetting, UnitFile
 
-_LONGEST = 8192  # characters of a line
-_HOST = when_used(r"\w[\w.-]*")
-_OCTAL = when_used(r"\\([0-3][0-7]{2})")
-_OF_MOUNT = when_used(r"(\S+) on (/.*) type (\S+) \((\S*)\)(?: \[.*\])?")
-_SYSCTL = when_used(r"([a-z]\w*\.\S+) =(.*)")
+_MAX_LENGTH = 8192  # characters of a line
+_HOST = lazy_compile(r"\w[\w.-]*")
+_OCTAL = lazy_compile(r"\\([0-3][0-7]{2})")
+_MOUNT_OUTPUT = lazy_compile(r"(\S+) on (/.*) type (\S+) \((\S*)\)(?: \[.*\])?")
+_SYSCTL = lazy_compile(r"([a-z]\w*\.\S+) =(.*)")
 # Counters, random values and keys: they differ between any two nodes.
-_NO_SETTING = when_used(
+_VOLATILE_SYSCTL = lazy_compile(
     r"fs\.(?:dentry-state|file-nr|inode-nr|inode-state|aio-nr|quota\..*)|kernel\.(?:random\..*|hostname|ns_last_pid|pty\.nr"
     r"|sched_domain\..*|perf_event_max_sample_rate)|.*(?:_key|_secret|nf_conntrack_count)"
 )
-_UNIT = when_used(r"(\S+\.(?:service|socket|target|timer|path|mount|automount|swap)) +([a-z-]+)(?: +\S+)? *")
-_LVM = when_used(r'#.*|(?<!\w)(?P<section>\w+)\s*\{|(?P<end>\})|(?<!\w)(?P<name>\w+)\s*=\s*(?P<value>\[(?:"[^"\n]*"|#.*\n|[^]"#=])*\]|"[^"\n]*"|[^\s#}]+)')  # fmt: skip
-_IN_LIST = when_used(r'#.*|("[^"\n]*"|[\w.-]+)')
-_ON_EVERY_NODE = (
+_UNIT = lazy_compile(r"(\S+\.(?:service|socket|target|timer|path|mount|automount|swap)) +([a-z-]+)(?: +\S+)? *")
+_LVM = lazy_compile(r'#.*|(?<!\w)(?P<section>\w+)\s*\{|(?P<end>\})|(?<!\w)(?P<name>\w+)\s*=\s*(?P<value>\[(?:"[^"\n]*"|#.*\n|[^]"#=])*\]|"[^"\n]*"|[^\s#}]+)')  # fmt: skip
+_IN_LIST = lazy_compile(r'#.*|("[^"\n]*"|[\w.-]+)')
+_BASE_PACKAGES = (
     "coreutils",
     "coreutils-single",
     "busybox",
@@ -33,7 +33,7 @@ _ON_EVERY_NODE = (
 
 def _rows(lines: Sequence[str], file: str) -> Iterator[tuple[str, Source]]:
     for number, line in enumerate(lines, start=1):
-        if line and len(line) <= _LONGEST and not line.lstrip().startswith("#"):
+        if line and len(line) <= _MAX_LENGTH and not line.lstrip().startswith("#"):
             yield line.rstrip(), Source(file, number)
 
 
@@ -75,7 +75,7 @@ def mounts_among_disks(lines: Sequence[str], file: str) -> SystemFacts:
 def _mounts(lines: Sequence[str], file: str) -> Iterator[Mount]:
     for line, source in _rows(lines, file):
         words = line.partition(" #")[0].split()
-        if words[1:2] == ["on"] and (match := _OF_MOUNT.fullmatch(line)):
+        if words[1:2] == ["on"] and (match := _MOUNT_OUTPUT.fullmatch(line)):
             yield Mount(match[1], match[2], match[3], tuple(match[4].split(",")), source)
         elif len(words) in range(3, 7) and all(map(str.isdecimal, words[4:])) and _is_mount_point(words[1]):
             device, directory = (_OCTAL.sub(lambda code: chr(int(code[1], 8)), word) for word in words[:2])
@@ -88,7 +88,7 @@ def _is_mount_point(word: str) -> bool:
 
 def packages(versions: VersionFacts) -> SystemFacts:
     """Return the installed packages, if the list is complete rather than limited to cluster packages."""
-    if versions.packages.keys().isdisjoint(_ON_EVERY_NODE):
+    if versions.packages.keys().isdisjoint(_BASE_PACKAGES):
         return SystemFacts()
     return SystemFacts(packages=tuple(SystemSetting(name, *version) for name, version in versions.packages.items()))
 
@@ -97,7 +97,7 @@ def sysctls(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the settings that `sysctl -a` prints."""
     matches = ((_SYSCTL.fullmatch(line), source) for line, source in _rows(lines, file))
     found = (SystemSetting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
-    return SystemFacts(sysctls=tuple(row for row in found if not _NO_SETTING.fullmatch(row.name)))
+    return SystemFacts(sysctls=tuple(row for row in found if not _VOLATILE_SYSCTL.fullmatch(row.name)))
 
 
 def unit_files(lines: Sequence[str], file: str) -> SystemFacts:

@@ -6,28 +6,28 @@ Sources: systemctl(1), systemd.syntax(7), systemd.exec(5), systemd.service(5).
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SystemFacts, SystemSetting, UnitSetting
 
 # Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
-_COMPARED = when_used(
+_COMPARED = lazy_compile(
     r"DropInPaths|User|Group|Type|Restart|Timeout(?:Start|Stop)USec|Limit(?:NOFILE|AS|FSIZE)|Memory(?:Max|High|Limit)"
     r"|Protect(?:System|Home)|Private(?:Tmp|Devices|Network)|(?:ReadOnly|ReadWrite|Inaccessible)(?:Paths|Directories)"
 )
-_FURTHER = (
+_OTHER_PROPERTIES = (
     r"Id|Description|LoadState|LoadError|ActiveState|FragmentPath|Condition(?:Result|Timestamp)|Requi(?:res|site)|BindsTo|PartOf|After"
     r"|Conflicts|DynamicUser|(?:Working|Root|State|Runtime|Logs|Cache)Directory|PIDFile|EnvironmentFiles?|SyslogIdentifier"
     r"|Exec(?:Condition|StartPre|Start|StartPost|Stop)|(?:Watchdog|RuntimeMax)USec|LimitNOFILESoft|AmbientCapabilities"
 )
-_PROPERTY = when_used(rf"({_COMPARED.pattern}|{_FURTHER})=(.*)")
-_ASSIGNMENT = when_used(r"\s*([A-Z]\w*)\s*=\s*(.*)")
-_UNIT_FILE = when_used(
+_PROPERTY = lazy_compile(rf"({_COMPARED.pattern}|{_OTHER_PROPERTIES})=(.*)")
+_ASSIGNMENT = lazy_compile(r"\s*([A-Z]\w*)\s*=\s*(.*)")
+_UNIT_FILE = lazy_compile(
     r"/(?:etc|run|(?:usr/)?lib)/systemd/(?:system|generator)[\w.]*/(?:[^/\s]+\.d/[^/]+\.conf|[^/\s]+\.service)$"
 )
 _SECTION = "#==[ "  # of supportconfig
 _HEADING = "==> "  # and the path, before each file that our collector prints
-_LONGEST = 4096  # characters of a line
+_MAX_LENGTH = 4096  # characters of a line
 
 
 def read(lines: Sequence[str], file: str) -> SystemFacts:
@@ -38,7 +38,7 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
     compared: list[SystemSetting] = []
     properties: list[SystemSetting] = []
     for _, paragraph in groupby(enumerate(lines[:end], start=1), key=lambda row: not row[1]):
-        matches = ((_PROPERTY.match(line, 0, _LONGEST), number) for number, line in paragraph)
+        matches = ((_PROPERTY.match(line, 0, _MAX_LENGTH), number) for number, line in paragraph)
         rows = [SystemSetting(match[1], match[2], Source(file, number)) for match, number in matches if match]
         values = {row.name: row.value for row in rows}
         unit = values.get("Id", "")
@@ -76,7 +76,7 @@ def _assignments(lines: Sequence[str], file: str, unit_path: str) -> Iterator[Un
     for path, number, line in _lines_of_units(lines, unit_path):
         if path != last_path:
             text, last_path = "", path
-        text, first = f"{text}{line.strip()}"[:_LONGEST], first if text else number
+        text, first = f"{text}{line.strip()}"[:_MAX_LENGTH], first if text else number
         if text.endswith("\\"):
             text = f"{text[:-1].rstrip()} "
             continue

@@ -6,7 +6,7 @@ Sources: coreutils date(1) in its several locales, hb_report's time.txt, crm_mon
 import calendar
 import time
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND
 
 # Month numbers by abbreviation, as strftime's %b writes them (`abmon` in glibc's localedata/locales).  For lip, srp and
@@ -35,25 +35,25 @@ MONTHS = {
 
 # The look-behind for the start of a word appears after its first character: so the search can jump to the next such
 # character.
-_CTIME = when_used(
+_CTIME = lazy_compile(
     r"([A-Z](?<!\w[A-Z])[a-z]{2}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?: ([AP])M)?(?: ([A-Z]{3,5}))? ((?:19|20)\d\d)\b"
 )
-_ISO = when_used(
+_ISO = lazy_compile(
     r"((?:1(?<!\w1)9|2(?<!\w2)0)\d\d)-(\d\d)-(\d\d)[T _](\d\d):(\d\d):(\d\d)(?:[.,]\d+)?(Z|[+-]\d\d:?\d\d)?"
 )
 # Also in Chinese and Korean, where the year comes first, too.
-_JAPANESE = when_used(
+_JAPANESE = lazy_compile(
     r"((?:19|20)\d\d)[年년.] *(\d{1,2})[月월.] *(\d{1,2})[日일.].{0,12}?(\d\d):(\d\d):(\d\d)(?: ([A-Z]{3,5}))?"
 )
 # The day before the month, as in most languages: "Mo 23. Nov 02:01:39 CET 2026", "Mon 23 Nov 2026 02:01:39 AM UTC".
-_DAY_FIRST = when_used(
+_DAY_FIRST = lazy_compile(
     r"(?<!\d)(\d{1,2})\.? ([^\W\d_]{3,10})\.?,? (?:((?:19|20)\d\d),? )?(\d\d):(\d\d):(\d\d)(?: ([AP])M)?,?"
     r"(?: ([A-Z]{3,5}|[+-]\d\d(?:\d\d)?))?(?: ((?:19|20)\d\d))?(?!\d)"
 )
-_JOURNAL = when_used(
+_JOURNAL = lazy_compile(
     r"-- (?:Logs begin|Journal begins) at .{20,50}, ends? at \S+ (\S+ \S+) ([A-Z]+|[+-]\d\d(?:\d\d)?)\. --"
 )
-_MINUTES_AND_SECONDS = when_used(r":\d\d:\d\d")
+_MINUTES_AND_SECONDS = lazy_compile(r":\d\d:\d\d")
 _NOON = 12
 
 # Abbreviations that mean one zone everywhere; CST, IST, BST and the like mean several.

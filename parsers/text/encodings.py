@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.dates import MONTHS
 from parsers.text.forms.model import lines_in
 
@@ -13,19 +13,30 @@ _MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
 )  # fmt: skip
-_DECLARED = when_used(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
+_DECLARED = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 # Encodings in which the letters of one script prove the encoding, and those letters.
-_KANA = when_used("[\u3041-\u30ff]")
-_JAPANESE = when_used("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]")
-_HANGUL = when_used("[\uac00-\ud7a3]")
+_KANA = lazy_compile("[\u3041-\u30ff]")
+_JAPANESE = lazy_compile("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]")
+_HANGUL = lazy_compile("[\uac00-\ud7a3]")
 _SCRIPTS = (("euc_jp", _JAPANESE, _KANA), ("cp932", _JAPANESE, _KANA), ("cp949", _HANGUL, _HANGUL))
-_BY_WORDS = ("iso8859_2", "cp1250", "iso8859_9", "cp1251", "koi8_r", "gb18030", "cp932", "euc_jp", "cp949", "cp1252")
-# A word of two common kanji; a word with Western letters or quotes.
-_LAST_SIGNS = (
-    ("cp932", when_used(rb"(?:[\x88-\x98][\x40-\xfc]){2}")),
-    ("cp1252", when_used(rb"[A-Za-z' ][\x91-\x94\xa0\xc0-\xff][A-Za-z' ]|[A-Za-z]{2}[\xdf-\xfc]{1,2}[ -~]")),
+_LEGACY_ENCODINGS = (
+    "iso8859_2",
+    "cp1250",
+    "iso8859_9",
+    "cp1251",
+    "koi8_r",
+    "gb18030",
+    "cp932",
+    "euc_jp",
+    "cp949",
+    "cp1252",
 )
-_PROVEN = 0.95  # share of the characters beyond ASCII that belong to the script
+# A word of two common kanji; a word with Western letters or quotes.
+_FALLBACK_PATTERNS = (
+    ("cp932", lazy_compile(rb"(?:[\x88-\x98][\x40-\xfc]){2}")),
+    ("cp1252", lazy_compile(rb"[A-Za-z' ][\x91-\x94\xa0\xc0-\xff][A-Za-z' ]|[A-Za-z]{2}[\xdf-\xfc]{1,2}[ -~]")),
+)
+_MIN_SCRIPT_RATIO = 0.95  # share of the characters beyond ASCII that belong to the script
 
 
 def encoding_of(head: bytes) -> str | None:
@@ -57,22 +68,22 @@ def _legacy(head: bytes) -> str | None:
     """Return the encoding in which the text contains names of months, or the letters of one script."""
     lines = head[: head.rfind(b"\n") + 1] or head
     texts = {}
-    for name in _BY_WORDS:
+    for name in _LEGACY_ENCODINGS:
         with suppress(UnicodeDecodeError):
             texts[name] = lines.decode(name)
     for name, script, proof in _SCRIPTS:
         non_ascii = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
-        if proof.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _PROVEN:
+        if proof.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _MIN_SCRIPT_RATIO:
             return name
     months = [month for month in MONTHS if not month.isascii()]
     found = {
         name: sum(text.count(f"{month} ") + text.count(f"{month}. ") for month in months)
         for name, text in texts.items()
     }
-    best = max(_BY_WORDS, key=lambda name: found.get(name, 0))
+    best = max(_LEGACY_ENCODINGS, key=lambda name: found.get(name, 0))
     if found.get(best):
         return best
-    return next((name for name, word in _LAST_SIGNS if name in texts and word.search(lines)), None)
+    return next((name for name, word in _FALLBACK_PATTERNS if name in texts and word.search(lines)), None)
 
 
 def text_of_xml(data: bytes) -> str | None:

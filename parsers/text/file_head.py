@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from ha_report.files.compression import AT_ONCE, DAMAGE, compression_of, opened
-from parsers.recognise import HEAD, foreign_kind, is_binary
+from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, compression_of, open_decompressed
+from parsers.recognise import HEAD, describe_unsupported, is_binary
 
 NESTED_ARCHIVE = "an archive inside an archive"
 BINARY = "binary"
@@ -25,11 +25,11 @@ def read_beginning(path: Path, limit: int) -> tuple[bytes, str | None]:
     """Return up to `limit` bytes of a file, and the error if damage stopped the read."""
     data, damage = bytearray(), None
     try:
-        with opened(path, whole=limit > HEAD) as stream:
+        with open_decompressed(path, whole=limit > HEAD) as stream:
             # read1 returns what was unpacked before a defect; read would discard it.
-            while len(data) < limit and (more := stream.read1(AT_ONCE)):
+            while len(data) < limit and (more := stream.read1(DECODE_CHUNK)):
                 data += more
-    except DAMAGE as problem:
+    except DECOMPRESSION_ERRORS as problem:
         damage = _reason(problem)
     return bytes(data[:limit]), damage
 
@@ -38,7 +38,7 @@ def _why_not_text(path: Path, data: bytes) -> str | None:
     """Return why a file that begins with `data` is not text; None if it is."""
     if not data:
         return "empty" if path.stat().st_size == 0 else "nothing in it"
-    if kind := foreign_kind(data):
+    if kind := describe_unsupported(data):
         return kind
     if compression_of(data) is not None or data[257:262] == b"ustar" or data.startswith(b"PK\x03\x04"):
         return NESTED_ARCHIVE

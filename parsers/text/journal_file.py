@@ -11,7 +11,7 @@ SIGNATURE = b"LPKSHHRH"
 NOT_CONVERTED = "a systemd journal file"
 _COMMAND = "journalctl --file=FILE -o short-iso"
 _OPTIONS = ("--output=short-iso-precise", "--utc", "--all", "--no-pager")
-_MOST_S = 600
+_TIMEOUT_S = 600
 
 
 def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
@@ -50,9 +50,9 @@ def _run(command: list[str], text: Path) -> str | None:
         try:
             done = subprocess.run(  # noqa: S603 - a fixed program and options
                 command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.PIPE,
-                cwd=text.parent, env=environment, timeout=_MOST_S, check=False,
+                cwd=text.parent, env=environment, timeout=_TIMEOUT_S, check=False,
             )  # fmt: skip
         except subprocess.TimeoutExpired:
-            return f"no end after {_MOST_S} s"
+            return f"no end after {_TIMEOUT_S} s"
     lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
     return lines[-1].rstrip(".") if lines else f"exit status {done.returncode}" if done.returncode else None

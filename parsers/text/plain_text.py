@@ -1,8 +1,8 @@
 """Strips terminal colours and stray control characters from text."""
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_ANSI = when_used(r"\x1b\[[0-9;]*[A-Za-z]")
+_ANSI = lazy_compile(r"\x1b\[[0-9;]*[A-Za-z]")
 
 
 def plain(text: str) -> str:

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.errors import UserError
-from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.incident.lines.line_map import LineMap
 from parsers.recognise import HEAD, is_binary
 from parsers.text.encodings import encoding_of, lines_of
@@ -51,8 +51,8 @@ FORMS: tuple[Form | Export, ...] = (
     YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, OTHER_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
-PASTED = 16 << 20  # bytes; what people paste or print into a file is smaller
-_HOLE = b"\0\0"  # two NULs, since UTF-16 can start with one
+MAX_PASTE_BYTES = 16 << 20  # bytes; what people paste or print into a file is smaller
+_LEADING_NULS = b"\0\0"  # two NULs, since UTF-16 can start with one
 _BLOCK = 1 << 18
 
 
@@ -78,7 +78,7 @@ class RestoredText(NamedTuple):
 def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
     """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already."""
     nuls = 0
-    if head.startswith(_HOLE):
+    if head.startswith(_LEADING_NULS):
         nuls, head = _after_nuls(path)
     encoding = encoding_of(head)
     if encoding is None and is_binary(head):
@@ -107,7 +107,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
 def _after_nuls(path: Path) -> tuple[int, bytes]:
     """Return the number of leading NULs, which a crash or logrotate's copytruncate leaves, and the text after them."""
     nuls = 0
-    with opened(path) as file, suppress(*DAMAGE):
+    with open_decompressed(path) as file, suppress(*DECOMPRESSION_ERRORS):
         while block := file.read(_BLOCK):
             text = block.lstrip(b"\0")
             nuls += len(block) - len(text)
@@ -121,26 +121,26 @@ def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Ex
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
     forms: list[Form | Export] = []
-    possible = [form for form in FORMS if form.of_any_size or size <= PASTED]
-    while form := next((form for form in possible if form not in forms and form.has_sign(text)), None):
+    possible = [form for form in FORMS if form.any_size or size <= MAX_PASTE_BYTES]
+    while form := next((form for form in possible if form not in forms and form.detect(text)), None):
         forms.append(form)
-        text = joined(_undone(form, numbered(text), ExportFacts()))
+        text = joined(_undo_form(form, numbered(text), ExportFacts()))
     return forms
 
 
-def _undone(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[NumberedLine]:
+def _undo_form(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[NumberedLine]:
     if isinstance(form, Export):
-        return log_lines(form.entries(lines), facts, of_viewer=form.of_viewer)
+        return log_lines(form.entries(lines), facts, from_viewer=form.from_viewer)
     return form.undo(lines)
 
 
 def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], text: RestoredText) -> None:
     """Write the converted text, and record the original number of each line."""
-    with opened(path) as file, text.path.open("xb") as output:
+    with open_decompressed(path) as file, text.path.open("xb") as output:
         file.seek(text.size.bytes)
         lines = _numbered(lines_of(_blocks(file, text.size), encoding), text.size)
         for form in forms:
-            lines = _undone(form, lines, text.export)
+            lines = _undo_form(form, lines, text.export)
         for number, line in lines:
             data = _as_bytes(line)
             output.write(data + b"\n")
@@ -154,7 +154,7 @@ def _blocks(file: BufferedIOBase, size: OriginalSize) -> Iterator[bytes]:
         while block := file.read1(_BLOCK):
             size.bytes += len(block)
             yield block
-    except DAMAGE as problem:
+    except DECOMPRESSION_ERRORS as problem:
         size.damage = str(problem)
 
 

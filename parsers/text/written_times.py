@@ -5,7 +5,7 @@ from datetime import datetime, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND, instant, named_zone
 from parsers.logs.clock import LineTime
 from parsers.logs.line_headers import microseconds
@@ -17,8 +17,8 @@ _TIME = (
     r"(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?(?: ?(?P<zone>Z\b|UTC\b|GMT\b|[+-]\d\d:?\d\d))?(?: (?P<late_year>\d{4})\b)?\]?"
 )
 _BEGIN = r"\[?(?:[^\W\d_]{2,9}\.?,? )?"  # a day of the week
-_SPELLINGS = tuple(
-    when_used(_BEGIN + date + _TIME)
+_FORMATS = tuple(
+    lazy_compile(_BEGIN + date + _TIME)
     for date in (
         r"(?P<year>\d{4})(?P<mark>[-/.])(?P<month>\d{1,2})(?P=mark)(?P<day>\d{1,2})",
         r"(?P<first>\d{1,2})(?P<mark>[-/.])(?P<other>\d{1,2})(?P=mark)(?P<year>\d{4})",
@@ -26,10 +26,10 @@ _SPELLINGS = tuple(
         _NAME + r" {1,2}(?P<day>\d{1,2})(?:st|nd|rd|th)?(?:,? (?P<year>\d{4}))?",
     )
 )
-_EPOCH = when_used(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
+_EPOCH = lazy_compile(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
 _MONTHS, _NOON = 12, 12
 _LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.clock
-_ENGLISH = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_ENGLISH_MONTHS = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _AREAS = ("Europe", "Asia", "America", "Australia", "Africa", "Pacific")  # of the tz database
 
 _Parts = dict[str, str | None]
@@ -43,7 +43,7 @@ class WrittenTime(NamedTuple):
     day_first: bool | None = None  # whether the day came before the month; None if their order cannot be mistaken
 
 
-def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
+def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
     """Return the zero, one or two possible interpretations of a timestamp, the likelier first.
 
     `zone_label` names the zone of a time that has none itself: "UTC", or cities as in "Osaka, Sapporo, Tokyo".
@@ -51,21 +51,23 @@ def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
     if epoch := _EPOCH.fullmatch(text):
         time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
         return (WrittenTime(instant(time_us).isoformat(), LineTime(time_us, absolute=True, dated=True)),)
-    for pattern in _SPELLINGS if text.count(":") > 1 else ():
-        if (found := pattern.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
+    for pattern in _FORMATS if text.count(":") > 1 else ():
+        if (found := pattern.fullmatch(text.rstrip())) and (
+            readings := _interpretations(found.groupdict(), zone_label)
+        ):
             return readings
     return ()
 
 
 def split_time(text: str) -> tuple[str, str] | None:
     """Return the time with which a text begins, and the rest."""
-    for pattern in _SPELLINGS:
+    for pattern in _FORMATS:
         if (found := pattern.match(text)) and _dates(found.groupdict()):
             return found[0], text[found.end() :]
     return None
 
 
-def _readings(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
+def _interpretations(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
     readings = (_written(part, *date, _labelled_zone(zone_label)) for date in _dates(part))
     return tuple(filter(None, readings))
 
@@ -98,7 +100,7 @@ def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: t
     time_us = (int((naive - datetime(1970, 1, 1)).total_seconds()) + second) * SECOND + microseconds(fraction)  # noqa: DTZ001
     clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
     if year is None:
-        return WrittenTime(f"{_ENGLISH[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
+        return WrittenTime(f"{_ENGLISH_MONTHS[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
     offset = (part["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
     moment = LineTime(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
     return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)

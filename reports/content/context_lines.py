@@ -15,7 +15,7 @@ from itertools import count, groupby, islice, takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from ha_report.incident.model.core import Event, Evidence
@@ -27,7 +27,7 @@ MAX_LINES_OF_OTHER_NODE = 3
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
 MAX_SCANNED_BYTES = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
-CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
+CLOCK = lazy_compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
 LINE_HEAD = 80  # characters in which a line has its time
 # Limits that keep the page small.
 MOST_LINES = 80

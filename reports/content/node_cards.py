@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import FailCount, NodeState, ResourceState, base_name
 from ha_report.incident.tolerances import ONE_GATHERING
-from ha_report.numerals import natural
+from ha_report.numerals import natural_sort_key
 from reports.summary.summary_data import FailureGroup
 
 CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
@@ -41,7 +41,7 @@ def node_names(incident: Incident) -> list[str]:
         *(failed.node for failed in incident.failed_operations),
         *(entry.node for entry in incident.inputs if entry.events or not incident.nodes),
     }
-    return sorted(filter(None, names), key=natural)
+    return sorted(filter(None, names), key=natural_sort_key)
 
 
 def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Event
 from reports.text.control_characters import one_line
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
 # A Japanese spreadsheet takes full-width signs for the start of a formula, too.
-FORMULA = when_used(r"\s*[=+\-@＝＋－＠]")
-FORMULA_IN_CELL = when_used(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
+FORMULA = lazy_compile(r"\s*[=+\-@＝＋－＠]")
+FORMULA_IN_CELL = lazy_compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
 SPECIAL = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
 COLUMNS = ("time", *Event._fields[1:])
 

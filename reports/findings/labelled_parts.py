@@ -5,14 +5,14 @@ from itertools import filterfalse, groupby
 from textwrap import shorten
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
 from reports.summary.summary_data import Summary, Verdict
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
-_BUG_NUMBER = when_used(r"^K-\d+:? ")
+_BUG_NUMBER = lazy_compile(r"^K-\d+:? ")
 MIN_ROOM_FOR_QUOTATION = 70  # characters; with less, the quotation is dropped from the title
 LABELS = {
     Aspect.CAUSE: Phrase("Cause"),

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
@@ -16,16 +16,16 @@ from reports.text.formatting import message_text
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
-_AFTER_HEADER = when_used(r"(?:: +|\[ |\] +)(?=\S)")
+_AFTER_HEADER = lazy_compile(r"(?:: +|\[ |\] +)(?=\S)")
 _MOST_HEADERS = 8
-_ATTRIBUTE = when_used(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
-_WORD = when_used(r"[\w./-]*\w")
-_SUBSYSTEM = when_used(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
-_USAGE = when_used(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
+_ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
+_WORD = lazy_compile(r"[\w./-]*\w")
+_SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
+_USAGE = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
 # Messages that say why nodes lost each other, or that they ran apart: they can be the deciding line at any position.
-_DECISIVE = when_used(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
+_DECISIVE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
-_OBSTACLE = when_used(
+_OBSTACLE = lazy_compile(
     r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
     r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
 )

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 from reports.text.formatting import list_text
@@ -44,12 +44,12 @@ PLACEHOLDERS = frozenset({
     "SID_INSTANCE_HOST", "SYSTEM_ID", "TYPE", "UNIT", "VALUE",
 })  # fmt: skip
 # A word in capitals that is an argument, the value of one, or its beginning; neither quoted text nor the name of a variable.
-CAPITALS = when_used(
+CAPITALS = lazy_compile(
     r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
 )
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
-CLEANS_UP = when_used(r"\b(?:cleanup|refresh|crm_failcount)\b")
-NAME = when_used(r"[\w.-]+")
+CLEANS_UP = lazy_compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
+NAME = lazy_compile(r"[\w.-]+")
 NETWORK_CLIENTS = (
     "curl",
     "getent",
@@ -58,11 +58,11 @@ NETWORK_CLIENTS = (
     "ping",
     "ssh-keyscan",
 )  # they ask another machine, such as a fence device
-NAMES_LOCATION = when_used(  # the sentence already says where to run the command
+NAMES_LOCATION = lazy_compile(  # the sentence already says where to run the command
     r"\bon (?:an?|the|that|this|another) (?:\w+ )?(?:nodes?|machines?|sides?)\b|\bfrom another\b|\bwhich node|^where\b",
     re.IGNORECASE,
 )
-EACH_NODE = when_used(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
+EACH_NODE = lazy_compile(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
 
 
 class AdvisedCommand(Protocol):

@@ -10,16 +10,16 @@ from functools import lru_cache
 
 from markupsafe import Markup, escape
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import TimeWord, instant
-from ha_report.translation import gap_behind, with_words
+from ha_report.translation import separator_before, with_words
 from reports.content.report_data import MergedEvent
 from reports.text.control_characters import visible
 from reports.text.formatting import clock_text, iso_time, message_text
 from reports.text.language import ENGLISH, Language
 
 # Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
-_TIME_PLACEHOLDER = when_used("\ue000(\\d{1,6})\ue001")
+_TIME_PLACEHOLDER = lazy_compile("\ue000(\\d{1,6})\ue001")
 
 
 def number(value: int) -> Markup:
@@ -51,7 +51,9 @@ def in_languages(text: str, say: Language, markup: Callable[[str], Markup]) -> M
     html = Markup()
     for piece in say.pieces(text):
         part = markup(piece.text)
-        html += gap_behind(html, piece) + (part if piece.known else Markup('<span lang="en">{}</span>').format(part))
+        html += separator_before(html, piece) + (
+            part if piece.known else Markup('<span lang="en">{}</span>').format(part)
+        )
     return html
 
 

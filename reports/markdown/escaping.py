@@ -9,17 +9,17 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from reports.text.control_characters import one_line, visible
 from reports.text.language import Language
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
-_SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
-_LIST_OR_RULE = when_used(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the start of a line
-_QUOTED = when_used(r"(?<!`)`([^`\n]+)`(?!`)")
-_SEPARATORS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
+_SPECIAL = lazy_compile(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
+_LIST_OR_RULE = lazy_compile(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the start of a line
+_QUOTED = lazy_compile(r"(?<!`)`([^`\n]+)`(?!`)")
+_SEPARATORS = lazy_compile(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
 # @person, #12, GH-12, :heart:, URLs, and an unmatched backtick
-_NEEDS_CODE_SPAN = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
+_NEEDS_CODE_SPAN = lazy_compile(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
 
 
 class MarkdownSection(NamedTuple):

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 from itertools import groupby
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.results.finding import Aspect, Finding, Topic
@@ -22,7 +22,7 @@ MOST_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
 MOST_CHANGES = 10
 MOST_AGENTS = 10
-_ROUTINE = when_used(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
+_ROUTINE = lazy_compile(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
 _PARENT_KINDS = ("group", "clone", "master", "bundle")
 _AUTOMATIC_PROPERTIES = (
     "cluster-infrastructure",

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from reports.content.report_data import Report
@@ -14,8 +14,8 @@ from reports.text.control_characters import one_line
 from reports.text.language import Language
 
 MAX_TEXT_LENGTH = 2_000  # characters of a log line, and of a sentence, which may quote one
-_BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
-_LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
+_BETWEEN_SENTENCES = lazy_compile(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
+_LINK = lazy_compile(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
 
 def finding_lines(

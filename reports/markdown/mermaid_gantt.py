@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened
 from reports.text.control_characters import one_line
@@ -66,7 +66,7 @@ LOOKALIKES = str.maketrans(
     {":": "∶", ";": "；", "#": "＃", "%": "％", "<": "＜", ">": "＞", "{": "｛", "}": "｝", "`": "ˋ"}
 )
 # A text must not begin with one of these words.
-KEYWORD = when_used(
+KEYWORD = lazy_compile(
     r"(?:acc(?:title|descr)|axisformat|call|click|dateformat|excludes|gantt|href|includes|inclusiveenddates|section"
     r"|tickinterval|title|todaymarker|topaxis|weekday|weekend|\d{4}-)",
     re.IGNORECASE,

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Finding
@@ -10,9 +10,9 @@ from ha_report.translation import Phrase, with_words
 from reports.content.report_data import PostmortemBlock
 
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
-_ABBREVIATED_PATH = when_used(r"…(/[\w.@+-]+)")
-_PATH = when_used(r"/[\w./@+-]+")
-_SOURCE_LOCATION = when_used(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
+_ABBREVIATED_PATH = lazy_compile(r"…(/[\w.@+-]+)")
+_PATH = lazy_compile(r"/[\w./@+-]+")
+_SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
 
 
 def without_accounts(incident: Incident, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:

@@ -5,7 +5,7 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.results.finding import Aspect
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
@@ -29,9 +29,9 @@ _IMPORTANCE = (
     Aspect.MEANING,
     Aspect.RULED_OUT,
 )
-_SENTENCE_END = when_used(r"(?<=\.)(?= )|(?<=。)")
-_OPEN_QUOTATION = when_used(r"“[^”]*$|「[^」]*$")
-_COLOUR = when_used(r"\x1b\[[\d;]*m")
+_SENTENCE_END = lazy_compile(r"(?<=\.)(?= )|(?<=。)")
+_OPEN_QUOTATION = lazy_compile(r"“[^”]*$|「[^」]*$")
+_COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 
 
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:

@@ -7,11 +7,11 @@ on a page (Unicode TR36), and a lone surrogate cannot be encoded at all.
 
 import re
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 BIDI = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
-INVISIBLE = when_used(f"[\x00-\x08\x0b-\x1f\x7f-\x9f{BIDI}\u2028\u2029\ufeff\ud800-\udfff]")
-SURROGATE = when_used("[\ud800-\udfff]")
+INVISIBLE = lazy_compile(f"[\x00-\x08\x0b-\x1f\x7f-\x9f{BIDI}\u2028\u2029\ufeff\ud800-\udfff]")
+SURROGATE = lazy_compile("[\ud800-\udfff]")
 
 
 def visible(text: str) -> str:

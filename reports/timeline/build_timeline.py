@@ -20,7 +20,7 @@ from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
 from ha_report.incident.wording.phrases import listed
-from ha_report.numerals import natural
+from ha_report.numerals import natural_sort_key
 from ha_report.times import instant, microseconds
 from reports.content.event_importance import table_of
 from reports.content.report_data import Bar, Lane, Mark, Timeline
@@ -57,7 +57,7 @@ def build_timeline(
     `names` are the nodes that the page shows.  A terminal draws neither the lanes of the whole cluster nor errors, and
     quotes no line of a bar.
     """
-    names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural)
+    names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural_sort_key)
     begin, end = _window(incident)
     if begin is None or end is None or begin >= end:
         return None

@@ -12,7 +12,7 @@ from operator import add, sub
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, InputFile
-from ha_report.interpolation import before_each, between
+from ha_report.interpolation import counts_before, interpolate
 from ha_report.times import microseconds
 from reports.content.report_data import Density
 
@@ -33,7 +33,7 @@ def density_of(incident: Incident, errors: Sequence[bool], begin: datetime, end:
     for log_lines in _lines_before(incident, borders):
         lines = list(map(add, lines, log_lines))
     error_times = [event.time_us for event in compress(incident.event_rows, errors) if event.time_us is not None]
-    lines_before, errors_before = list(map(round, lines)), before_each(borders, error_times)
+    lines_before, errors_before = list(map(round, lines)), counts_before(borders, error_times)
     steps = (BINS[-1] // bins for bins in BINS)
     return tuple(_density(lines_before[::step], errors_before[::step]) for step in steps)
 
@@ -51,7 +51,7 @@ def _lines_before(incident: Incident, borders: Sequence[int]) -> Iterator[Sequen
     sampled = borders if len(logs) <= FEW_LOGS else borders[::COARSE_STEP]
     answers = {log.path: incident.counters[log.path](sampled) for log in logs}
     counted = {path: lines for path, lines in answers.items() if lines}
-    yield from (lines if sampled is borders else between(borders, sampled, lines) for lines in counted.values())
+    yield from (lines if sampled is borders else interpolate(borders, sampled, lines) for lines in counted.values())
     uncounted: dict[str, list[Event]] = defaultdict(list)
     for event in incident.event_rows:
         if event.file not in counted and event.time_us is not None:
@@ -77,4 +77,4 @@ def _lines_by_events(events: list[Event], log: InputFile | None, borders: Sequen
     lines_at: dict[int, int] = {}
     for (time_us, _), highest in zip(points, accumulate((line for _, line in points), max), strict=True):
         lines_at.setdefault(time_us, highest)
-    return between(borders, [*lines_at], [*lines_at.values()])
+    return interpolate(borders, [*lines_at], [*lines_at.values()])

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_at, events_of, file_rank
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.effects import is_recovery
@@ -40,7 +40,7 @@ _NO_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, O
 MARK_PRIORITY = {
     "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
 }  # fmt: skip
-_ROLE = when_used(
+_ROLE = lazy_compile(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
 )  # "Started node01 -> node02" in Pacemaker 1.0
 

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from collectors.node import ssh, stream
-from collectors.node.receive import Pieces
+from collectors.node.receive import LogPieces
 from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.commands.collect import collect as collect_command
 from tests.collectors.collecting import COLLECT, nothing_is_left, start, statuses
@@ -120,13 +120,13 @@ def run(env):
 def take(shell, text, env, times):
     begin = time.monotonic()
     with start(shell, text, env) as process:
-        wire = stream.Wire(process.stdout.fileno())
+        wire = stream.PipeReader(process.stdout.fileno())
         greeting, begun = stream.greeting(wire, 120)
         came, logs = {}, {}
-        for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 120)):
+        for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 120)):
             key = arrival.kind, arrival.name
             if arrival.kind in (stream.OLDER, stream.REVERSED):
-                logs.setdefault(arrival.name, Pieces(BlockStore(Path()), arrival.kind, 0)).add(arrival.read)
+                logs.setdefault(arrival.name, LogPieces(BlockStore(Path()), arrival.kind, 0)).add(arrival.read)
             elif arrival.kind == "out":
                 came[key] = arrival.read(1 << 30)
             else:

@@ -8,7 +8,7 @@ import pytest
 
 from collectors.archives import destination
 from collectors.archives.pack import pack, pack_folder
-from ha_report.errors import DestinationInTheWay
+from ha_report.errors import DestinationExists
 from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.files.compression import compression_of
 from tests.collectors.collecting import files_below
@@ -29,7 +29,7 @@ def bundle(tmp_path):
 
 @pytest.mark.parametrize("name", [".", "..", "/", "bundles/..", "new\nline"])
 def test_what_no_new_folder_can_be_called_is_no_name_for_a_bundle(name):
-    with pytest.raises(DestinationInTheWay, match="cannot be the name of a bundle"):
+    with pytest.raises(DestinationExists, match="cannot be the name of a bundle"):
         destination.check_name(Path(name))
 
 
@@ -42,7 +42,7 @@ def test_a_new_or_empty_folder_takes_a_bundle(tmp_path, name, force):
 
 def test_a_folder_of_other_things_is_not_replaced_even_by_force(tmp_path):
     (tmp_path / "notes").touch()
-    with pytest.raises(DestinationInTheWay, match=r"contains files that ha-report did not create \(notes\)"):
+    with pytest.raises(DestinationExists, match=r"contains files that ha-report did not create \(notes\)"):
         destination.check(tmp_path, None, force=True)
 
 
@@ -51,10 +51,10 @@ def test_a_bundle_and_its_archive_are_replaced_by_force_alone(bundle, ending):
     archive = destination.archive_of(bundle, ending)
     pack(bundle, archive)
     destination.check(bundle, archive, force=True)
-    with pytest.raises(DestinationInTheWay, match="already contains a bundle"):
+    with pytest.raises(DestinationExists, match="already contains a bundle"):
         destination.check(bundle, archive, force=False)
     bundle.rename(bundle.with_name("moved"))
-    with pytest.raises(DestinationInTheWay, match=r"already exists\.\n.*-Z/--force"):
+    with pytest.raises(DestinationExists, match=r"already exists\.\n.*-Z/--force"):
         destination.check(bundle, archive, force=False)
 
 
@@ -63,7 +63,7 @@ def test_a_bundle_and_its_archive_are_replaced_by_force_alone(bundle, ending):
 )
 def test_another_archive_is_not_replaced_even_by_force(tmp_path, data):
     (tmp_path / "incident.tar.gz").write_bytes(data)
-    with pytest.raises(DestinationInTheWay, match=r"choose another name for the bundle\.$"):
+    with pytest.raises(DestinationExists, match=r"choose another name for the bundle\.$"):
         destination.check(tmp_path / "incident", tmp_path / "incident.tar.gz", force=True)
 
 

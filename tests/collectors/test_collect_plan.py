@@ -15,7 +15,7 @@ from collectors.node.ssh import Access
 from ha_report.commands.collect import UNMASKED_WARNING, collect
 from ha_report.commands.collect_job import fresh_job, retry_job
 from ha_report.commands.collect_options import Options
-from ha_report.errors import DestinationInTheWay
+from ha_report.errors import DestinationExists
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from tests.collectors.collecting import files_below
 
@@ -127,7 +127,7 @@ def test_pseudonyms_need_masked_secrets():
 def test_a_map_of_pseudonyms_is_in_the_way_only_of_another(tmp_path):
     (tmp_path / "incident.map.json").touch()
     assert list(job().wanted) == ["web1"]
-    with pytest.raises(DestinationInTheWay, match=r"incident\.map\.json already exists"):
+    with pytest.raises(DestinationExists, match=r"incident\.map\.json already exists"):
         job("--anonymize")
 
 

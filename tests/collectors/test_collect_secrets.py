@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.files.compression import opened
+from ha_report.files.compression import open_decompressed
 from tests.collectors.collecting import COLLECT, manifest_of, nodes_of
 from tests.collectors.conftest import ROOT
 
@@ -70,7 +70,7 @@ def holds(root, text):
     """Return the files below `root` that hold `text`, also packed ones."""
     found = []
     for path in filter(Path.is_file, root.rglob("*")):
-        with opened(path) as file:
+        with open_decompressed(path) as file:
             if text.encode() in file.read():
                 found.append(path.name)
     return found
@@ -81,7 +81,7 @@ def test_a_password_of_the_cib_is_masked_wherever_it_stands(collect, secretive):
     assert done.returncode == 0, done.stderr
     for spelled in (PASSWORD, "Kx7.pQ2z"):
         assert holds(collect.here, spelled) == []
-    with opened(collect.here / "x/node01/fence.log.1.gz") as file:
+    with open_decompressed(collect.here / "x/node01/fence.log.1.gz") as file:
         assert file.read() == f"{WITHIN} node01 fence_ipmilan[9]: tried ****** and ******\n".encode() * 100
     items = {item["name"]: item for item in nodes_of(collect.here / "x")["node01"]["items"]}
     assert items["fence.log.1.gz"]["redacted"] == {"passwd": 200}

@@ -7,9 +7,9 @@ import pytest
 
 from collectors.collect import Gathering
 from collectors.node.program import CollectionScope
-from collectors.node.receive import LOST, harmless
+from collectors.node.receive import LOST, escape_controls
 from collectors.node.ssh import Access
-from collectors.node.stream import Arrival
+from collectors.node.stream import StreamMember
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
 from tests.collectors.collecting import files_below
@@ -27,7 +27,7 @@ def receive(tmp_path):
             receiver = gathering.new_receiver(node, tmp_path / node, store)
             receiver.record.state, receiver.record.problem = "complete", problem
             for kind, name, text in sent:
-                receiver.receive(Arrival(kind, name, io.BytesIO(text.encode()).read, 1_795_399_295))
+                receiver.receive(StreamMember(kind, name, io.BytesIO(text.encode()).read, 1_795_399_295))
             receiver.end()
             if written:
                 receiver.write_files(only)
@@ -79,7 +79,7 @@ def test_errors_of_an_item_and_of_the_node_are_kept_without_secrets(receive):
 
 
 def test_control_characters_are_escaped_and_lines_and_tabs_stay():
-    assert harmless("Größe\t1\n\x1b[2J\r") == "Größe\t1\n\\x1b[2J\\r"
+    assert escape_controls("Größe\t1\n\x1b[2J\r") == "Größe\t1\n\\x1b[2J\\r"
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ def wire(tmp_path):
         def with_bytes(data, limits=stream.LIMITS):
             (tmp_path / "sent").write_bytes(data)
             os.lseek(file.fileno(), 0, os.SEEK_SET)
-            return stream.Wire(file.fileno(), limits)
+            return stream.PipeReader(file.fileno(), limits)
 
         yield with_bytes
 
@@ -31,7 +31,7 @@ def wire(tmp_path):
 def files_on(wire):
     greeting, begun = stream.greeting(wire, 60)
     frames = stream.Frames(wire, greeting.compressor, begun, 60)
-    return {arrival.name: arrival.read(1 << 22) for arrival in stream.arrivals(frames)}
+    return {arrival.name: arrival.read(1 << 22) for arrival in stream.stream_members(frames)}
 
 
 @pytest.mark.parametrize("name", ["hosts", "pengine/pe-input-1.bz2", ".hidden", "a..b", "a/b/c/d/e/f"])
@@ -54,14 +54,14 @@ def test_links_and_unknown_kinds_are_passed_over(wire):
 def test_as_many_files_as_the_limit_says_are_taken_and_no_more(wire):
     sent = FIRST_LINE + tar_of(HOSTS, member("out/time.txt"))
     assert list(files_on(wire(sent, StreamLimits(members=2)))) == ["hosts", "time.txt"]
-    with pytest.raises(stream.TooMuch, match="more than 1 files"):
+    with pytest.raises(stream.TransferTooLarge, match="more than 1 files"):
         files_on(wire(sent, StreamLimits(members=1)))
 
 
 def test_as_many_bytes_as_the_limit_says_are_taken_and_no_more(wire):
     sent = tar_of(HOSTS)
     assert list(files_on(wire(FIRST_LINE + sent, StreamLimits(plain_bytes=len(sent))))) == ["hosts"]
-    with pytest.raises(stream.TooMuch, match="--node-limit"):
+    with pytest.raises(stream.TransferTooLarge, match="--node-limit"):
         files_on(wire(FIRST_LINE + sent, StreamLimits(plain_bytes=len(sent) - 1)))
 
 
@@ -93,7 +93,7 @@ def test_a_node_is_waited_for_as_long_as_it_gets_on():
     news = [True] * 20
     read_end, write_end = os.pipe()
     with os.fdopen(read_end), os.fdopen(write_end, "w"), pytest.raises(stream.Stalled):
-        stream.Wire(read_end, gets_on=lambda _: bool(news and news.pop())).read(0.01)
+        stream.PipeReader(read_end, is_progressing=lambda _: bool(news and news.pop())).read(0.01)
     assert not news
 
 

@@ -11,7 +11,14 @@ from functools import partial
 import pytest
 
 from ha_report.files import compression
-from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of, decompressed, is_compressed, opened
+from ha_report.files.compression import (
+    DECOMPRESSION_ERRORS,
+    DecompressedStream,
+    compression_of,
+    decompressed,
+    is_compressed,
+    open_decompressed,
+)
 from ha_report.files.zstandard import zstd
 from parsers.recognise import HEAD
 from parsers.text.file_head import read_beginning
@@ -39,7 +46,7 @@ def read(packed, kind, *, fast, room=1 << 16):
         try:
             while part := stream.read1(room):
                 found += part
-        except DAMAGE as problem:
+        except DECOMPRESSION_ERRORS as problem:
             return bytes(found), f"{type(problem).__name__}: {problem}"
     return bytes(found), None
 
@@ -48,7 +55,7 @@ def read(packed, kind, *, fast, room=1 << 16):
 def test_the_contents_come_whole(kind, tmp_path):
     (tmp_path / "log").write_bytes(PACK[kind](TEXT))
     assert compression_of(PACK[kind](TEXT)) == kind
-    with opened(tmp_path / "log") as stream:
+    with open_decompressed(tmp_path / "log") as stream:
         assert stream.read() == TEXT
 
 
@@ -101,7 +108,7 @@ def test_it_goes_on_at_any_place(kind, fast):
 def test_it_tells_how_far_the_file_was_read(kind, tmp_path):
     packed = PACK[kind](TEXT)
     (tmp_path / "log").write_bytes(packed)
-    with opened(tmp_path / "log") as stream:
+    with open_decompressed(tmp_path / "log") as stream:
         stream.read(len(TEXT) * 3 // 4)
         assert 0.3 * len(packed) <= stream.packed() <= len(packed)
         stream.read()
@@ -115,7 +122,7 @@ def test_to_look_at_its_head_begins_no_fast_decoder(kind, tmp_path, monkeypatch)
     monkeypatch.setattr(compression, "_fast_decoder", lambda kind, _file: begun.append(kind))
     assert read_beginning(tmp_path / "log", HEAD) == (TEXT[:HEAD], None)
     assert begun == []
-    with opened(tmp_path / "log") as stream:
+    with open_decompressed(tmp_path / "log") as stream:
         assert stream.read() == TEXT
     assert len(begun) == 1
 

@@ -5,7 +5,7 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.errors import DestinationInTheWay
+from ha_report.errors import DestinationExists
 from ha_report.fleet.answer_formats import format_answer
 from ha_report.fleet.query import Filters, QueryResult, ready_queries
 from ha_report.fleet.report import check_destination, with_reports
@@ -54,7 +54,7 @@ def test_only_the_first_clusters_are_reported_on_and_none_whose_url_needs_a_pass
 def test_a_folder_with_other_things_is_not_replaced_by_the_page(tmp_path):
     check_destination(tmp_path, force=False)
     (tmp_path / "fleet.json").write_text('{"schema": "mine"}')
-    with pytest.raises(DestinationInTheWay, match="is no page of a fleet"):
+    with pytest.raises(DestinationExists, match="is no page of a fleet"):
         check_destination(tmp_path, force=True)
 
 

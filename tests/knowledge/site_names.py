@@ -35,9 +35,9 @@ def _in_steps():
 
 def _in_texts():
     of_rows = {
-        "agents": knowledge_check.OF_AGENTS,
-        "programs": knowledge_check.OF_DAEMONS,
-        "event": knowledge_check.OF_EVENTS,
+        "agents": knowledge_check.AGENT_PLACEHOLDERS,
+        "programs": knowledge_check.DAEMON_PLACEHOLDERS,
+        "event": knowledge_check.EVENT_PLACEHOLDERS,
     }
     yield from (f"{kind} fills {name}" for kind, names in of_rows.items() for name in names)
     yield from (f"test {test} fills {name}" for test, row in knowledge_check.TESTS.items() for name in row.names)

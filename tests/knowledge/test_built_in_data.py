@@ -9,7 +9,7 @@ from typing import get_args
 import pytest
 
 from ha_report.diagnosis import advice
-from ha_report.files.safe_regex import always_has
+from ha_report.files.safe_regex import always_contains
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.index import INDEX, index_text
 from ha_report.knowledge.model import Advice, Effect
@@ -49,7 +49,7 @@ def test_a_report_without_a_symptom_reads_no_toml(tmp_path):
     ],
 )
 def test_an_anchor_counts_only_if_no_match_can_lack_it(regex, expected):
-    assert always_has(regex, ["disk"]) is expected
+    assert always_contains(regex, ["disk"]) is expected
 
 
 def test_the_advice_that_rows_name_exists():

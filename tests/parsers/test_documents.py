@@ -5,7 +5,7 @@ from datetime import timezone
 import pytest
 
 from parsers import documents
-from parsers.documents import LONGEST, read_document
+from parsers.documents import MAX_STATUS_LINE, read_document
 from tests.support.growth import grows_evenly
 
 SNAPSHOT = """\
@@ -35,7 +35,7 @@ def test_each_section_is_a_document_whose_lines_are_those_of_the_file():
 
 
 def test_of_too_many_sections_it_is_said_where_the_rest_begins(monkeypatch):
-    monkeypatch.setattr(documents, "_MOST_EMPTY", 30)
+    monkeypatch.setattr(documents, "_MAX_PADDING_LINES", 30)
     document = document_of(SECTION * 10)
     assert len(document.snapshots) == 2
     assert document.damage == "it has too many sections; the unread part begins on line 29"
@@ -63,7 +63,7 @@ def test_empty_lines_cost_next_to_nothing():
 
 
 def test_of_a_setting_no_part_is_taken_for_the_whole():
-    name = "x" * LONGEST
+    name = "x" * MAX_STATUS_LINE
     [configuration] = document_of(f"primitive r_ip IPaddr2 params ip={name}24 nic=eth0\n").facts
     assert configuration.resources[0].parameters == {"ip": f"{name}24", "nic": "eth0"}
 
@@ -71,5 +71,5 @@ def test_of_a_setting_no_part_is_taken_for_the_whole():
 def test_a_line_of_usual_length_is_read_whole():
     nodes = " ".join(f"node{number:03}" for number in range(900))
     document = document_of(SNAPSHOT.replace("node01 node02", nodes))
-    assert len(nodes) < LONGEST
+    assert len(nodes) < MAX_STATUS_LINE
     assert len(document.snapshots[0].nodes) == 900

@@ -12,7 +12,7 @@ from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, reade
 from parsers.recognise import (
     TEXTS,
     XML,
-    foreign_kind,
+    describe_unsupported,
     is_binary,
     is_cluster_stopped,
     is_document,
@@ -100,7 +100,7 @@ def test_utf_16_is_text_though_every_second_byte_is_nul():
     ],
 )
 def test_documents_and_photos_are_named_for_what_they_are(head, kind):
-    assert foreign_kind(head).partition(":")[0] == kind
+    assert describe_unsupported(head).partition(":")[0] == kind
 
 
 def test_every_format_that_a_layout_names_has_a_reader():

@@ -14,7 +14,7 @@ from ha_report import sources
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.reading import read_incident
-from parsers.network.reader import is_cut
+from parsers.network.reader import is_truncated
 from tests.reading.sources import RESULT, failed, inputs, manifest, read, shown, write
 from tests.support.archives import member, tar_of
 
@@ -106,7 +106,7 @@ def test_the_file_in_which_a_cut_archive_ends_proves_no_absence(tmp_path):
 def test_an_output_of_ip_addr_that_ends_within_a_line_is_known_as_cut():
     text = ADDRESSES * 2
     ends = [end for end in range(len(ADDRESSES), len(text) - 1) if text[:end].rpartition("\n")[2].strip()]
-    assert [text[:end].split()[-2] for end in ends if not is_cut(text[:end])] == ["brd"] * 11
+    assert [text[:end].split()[-2] for end in ends if not is_truncated(text[:end])] == ["brd"] * 11
 
 
 @pytest.mark.parametrize(("end", "is_said"), [("\n", True), (" \\\n", False)])
@@ -235,7 +235,7 @@ def test_a_zip_archive_with_too_many_members_is_refused_by_the_number_in_its_dir
 
 
 def test_archives_beyond_the_limit_of_their_number_are_named(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MOST_NESTED", 2)
+    monkeypatch.setattr(sources, "MAX_NESTED", 2)
     split(tmp_path, TAR * 4, ["a.tar", "b.tar", "c.tar", "d.tar"])
     assert read(tmp_path)[1] == [
         f"{tmp_path}: at most 2 inner archives are unpacked; give these by themselves: c.tar, d.tar"

@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from ha_report.files.destination import NoScratch
-from ha_report.reading import NothingToRead, name_of, read_incident
+from ha_report.reading import NothingToRead, read_incident, source_base_name
 from tests.support.archives import member, tar_of
 
 RESULT = (
@@ -118,7 +118,11 @@ def test_without_a_disk_to_write_to_a_log_is_read_and_an_archive_is_not(write, t
 def test_a_source_is_named_after_its_link_and_a_dot_after_its_folder(write, tmp_path):
     write({"case/ha-log": RESULT})
     (tmp_path / "latest").symlink_to("case")
-    assert [name_of(source) for source in ("latest", ".", "case/..")] == ["latest", tmp_path.name, tmp_path.name]
+    assert [source_base_name(source) for source in ("latest", ".", "case/..")] == [
+        "latest",
+        tmp_path.name,
+        tmp_path.name,
+    ]
 
 
 DEEP = "a/" * 120 + "ha-log"

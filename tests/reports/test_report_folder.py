@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationExists, UserError
 from reports import write_report
 from reports.content.build_report import build_report
 from reports.exports import events_csv
@@ -49,7 +49,7 @@ def test_an_empty_folder_is_filled_and_stays_the_same_folder(tmp_path, monkeypat
 def test_a_link_to_an_empty_folder_is_not_followed(tmp_path):
     (tmp_path / "there").mkdir()
     (tmp_path / "link").symlink_to("there")
-    with pytest.raises(DestinationInTheWay, match="is a symbolic link"):
+    with pytest.raises(DestinationExists, match="is a symbolic link"):
         written(tmp_path / "link", force=True)
     assert names(tmp_path / "there") == []
     assert (tmp_path / "link").is_symlink()
@@ -58,7 +58,7 @@ def test_a_link_to_an_empty_folder_is_not_followed(tmp_path):
 def test_a_report_in_the_way_is_kept_unless_forced(tmp_path):
     dest = tmp_path / "report"
     written(dest)
-    with pytest.raises(DestinationInTheWay, match=r"holds a report already.*\n.*-Z/--force"):
+    with pytest.raises(DestinationExists, match=r"holds a report already.*\n.*-Z/--force"):
         written(dest, quiet())
     written(dest, quiet(), force=True)
     assert json.loads((dest / "report.json").read_text())["failed_operations"] == []
@@ -85,7 +85,7 @@ def test_force_replaces_only_the_report_and_leaves_what_others_put_beside_it(tmp
 )
 def test_what_ha_report_did_not_make_is_never_replaced(tmp_path, force, name, text):
     (tmp_path / name).write_text(text)
-    with pytest.raises(DestinationInTheWay, match=name):
+    with pytest.raises(DestinationExists, match=name):
         written(tmp_path, force=force)
     assert names(tmp_path) == [name]
     assert (tmp_path / name).read_text() == text
@@ -97,20 +97,20 @@ def test_a_link_among_the_files_of_a_report_is_not_followed(tmp_path):
     other.write_text("mine")
     (dest / "index.html").unlink()
     (dest / "index.html").symlink_to(other)
-    with pytest.raises(DestinationInTheWay):
+    with pytest.raises(DestinationExists):
         written(dest, force=True)
     assert other.read_text() == "mine"
 
 
 def test_a_file_in_the_way_is_named(tmp_path):
     (tmp_path / "report").write_text("mine")
-    with pytest.raises(DestinationInTheWay, match="report is a file"):
+    with pytest.raises(DestinationExists, match="report is a file"):
         written(tmp_path / "report", force=True)
 
 
 def test_a_dangling_link_in_the_way_is_named(tmp_path):
     (tmp_path / "report").symlink_to("nowhere")
-    with pytest.raises(DestinationInTheWay, match="is a symbolic link"):
+    with pytest.raises(DestinationExists, match="is a symbolic link"):
         written(tmp_path / "report", force=True)
 
 

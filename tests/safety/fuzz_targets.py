@@ -28,7 +28,7 @@ from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
-from ha_report.files.compression import DAMAGE, DecompressedStream, compression_of, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of, open_decompressed
 from ha_report.files.zstandard import zstd
 from ha_report.incident.incident import Window
 from ha_report.incident.model.core import InputFile
@@ -37,7 +37,7 @@ from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import read_document
 from parsers.logs.log_file import read_blocks
-from parsers.logs.message_matching import LONGEST
+from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
@@ -128,7 +128,7 @@ def message(data):
     """Try as much of the line as is looked at on every row whose anchor it holds: none is behind a header that the scan wants."""
     for line in data.decode("utf-8", "replace").split("\n")[:20]:
         for row in PATTERNS:
-            row.match(line[:LONGEST])
+            row.match(line[:MAX_MESSAGE_LENGTH])
 
 
 def packed(data):
@@ -140,7 +140,7 @@ def packed(data):
         with DecompressedStream(stream_of, kind, fast=chance.random() < 0.5) if kind else stream_of as plain:
             while plain.read(1 << 16):
                 pass
-    except DAMAGE:
+    except DECOMPRESSION_ERRORS:
         pass
 
 
@@ -217,11 +217,11 @@ def answer(data):
     try:
         os.write(writing, (b"ha-report-stream 1 none 1.0 n\n" + data)[:60_000])
         os.close(writing)
-        wire = stream.Wire(reading)
+        wire = stream.PipeReader(reading)
         greeting, begun = stream.greeting(wire, 1)
-        for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 1)):
+        for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 1)):
             arrival.read(1 << 16)
-    except (stream.Garbled, stream.Stalled, stream.TooMuch):
+    except (stream.Garbled, stream.Stalled, stream.TransferTooLarge):
         pass
     finally:
         os.close(reading)
@@ -258,9 +258,9 @@ def files(data, folder):
     """Open a file of a bundle as the parsers do."""
     (folder / "file").write_bytes(data)
     try:
-        with opened(folder / "file") as file:
+        with open_decompressed(folder / "file") as file:
             file.read()
-    except DAMAGE:
+    except DECOMPRESSION_ERRORS:
         pass
 
 

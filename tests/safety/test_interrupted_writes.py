@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from ha_report.files import bundle_format
-from ha_report.files.compression import opened
+from ha_report.files.compression import open_decompressed
 from tests.support.paths import ROOT
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -197,7 +197,7 @@ def test_a_log_that_shrinks_while_it_is_read_is_no_error(here):
             os.truncate(log, 1000)
             assert process.wait(300) in (0, 3)
             assert "Traceback" not in process.stderr.read()
-        with opened(here / "disk/out/node02/pacemaker.log") as file:
+        with open_decompressed(here / "disk/out/node02/pacemaker.log") as file:
             assert b"Kx7" not in file.read()
         emptied(here / "disk")
 

@@ -5,10 +5,10 @@ import re
 import pytest
 
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
-from ha_report.files.safe_regex import from_run_start, needed
+from ha_report.files.safe_regex import anchor_leading_runs, needed
 from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import patterns, symptoms
-from parsers.logs.message_matching import LONGEST
+from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from tests.support.growth import grows_evenly, holds_up
 from tests.support.incidents import diagnosed
 
@@ -53,7 +53,9 @@ def test_no_row_takes_long_for_a_crafted_line(filler):
 @pytest.mark.parametrize("cut", [1, 2, 4, 12])
 def test_no_row_takes_long_for_a_line_that_begins_again_and_again_and_never_ends(cut):
     begun = [(row, row.example[:-cut]) for row in PATTERNS if row.anchor in row.example[:-cut]]
-    assert [row.regex for row, text in begun if holds_up(row.match, between("", text), LONGEST, above=0.25)] == []
+    assert [
+        row.regex for row, text in begun if holds_up(row.match, between("", text), MAX_MESSAGE_LENGTH, above=0.25)
+    ] == []
 
 
 @pytest.mark.long
@@ -83,11 +85,13 @@ def groups(regex, text):
 
 
 @pytest.mark.parametrize(
-    "row", [row for row in PATTERNS if row.regex != from_run_start(row.regex)], ids=lambda row: f"{row.kind} {row.era}"
+    "row",
+    [row for row in PATTERNS if row.regex != anchor_leading_runs(row.regex)],
+    ids=lambda row: f"{row.kind} {row.era}",
 )
 def test_a_run_tried_from_its_start_gives_what_it_gave(row):
     around = ("{}", "x{}", " {} ", "a:b {}", "node01: {}; {}", "({})", "[r_ip_{}", "{}{}", "Node {}", "\t* {}")
-    started = from_run_start(row.regex)
+    started = anchor_leading_runs(row.regex)
     for other in PATTERNS:
         for text in (frame.format(*[other.example] * frame.count("{}")) for frame in around):
             if row.anchor in text:
@@ -108,7 +112,7 @@ def test_no_symptom_takes_long_for_what_a_crafted_agent_says(filler):
 
 
 @pytest.mark.parametrize(
-    "row", [row for row in symptoms() if row.regex != from_run_start(row.regex)], ids=lambda row: row.id
+    "row", [row for row in symptoms() if row.regex != anchor_leading_runs(row.regex)], ids=lambda row: row.id
 )
 @pytest.mark.long
 def test_a_symptom_tried_from_the_start_of_a_run_gives_what_it_gave(row):
@@ -127,7 +131,7 @@ def test_a_symptom_tried_from_the_start_of_a_run_gives_what_it_gave(row):
     ],
 )
 def test_every_alternative_is_tried_from_the_start_of_its_run(regex, started):
-    assert from_run_start(regex) == started
+    assert anchor_leading_runs(regex) == started
 
 
 @pytest.mark.parametrize(

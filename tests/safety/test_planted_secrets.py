@@ -19,7 +19,7 @@ import seeded
 import strangers
 
 from ha_report.commands.main import main
-from ha_report.files.compression import opened
+from ha_report.files.compression import open_decompressed
 
 
 @pytest.fixture(scope="module")
@@ -42,7 +42,7 @@ def contents(root):
     """Yield what all files hold, as it is, unpacked and, of archives in them, every member."""
     for path in filter(Path.is_file, root.rglob("*")):
         yield path.name, path.read_bytes()
-        with opened(path) as file:
+        with open_decompressed(path) as file:
             yield path.name, file.read()
         if ".tar" in path.name:
             with tarfile.open(path) as tar:

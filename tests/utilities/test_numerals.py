@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.numerals import natural, whole_number
+from ha_report.numerals import natural_sort_key, whole_number
 
 
 @pytest.mark.parametrize(
@@ -27,4 +27,14 @@ def test_a_number_is_made_of_few_plain_digits(text, number):
 
 def test_names_are_ordered_by_their_numbers_however_long_these_are():
     ordered = ["10", "n1", "n01", "n2", "n10", "n10-2", "n10-10", "node²", f"n{'9' * 5000}"]
-    assert sorted(ordered, key=natural) == ["10", "n01", "n1", "n2", "n10", "n10-2", "n10-10", ordered[-1], "node²"]
+    assert sorted(ordered, key=natural_sort_key) == [
+        "10",
+        "n01",
+        "n1",
+        "n2",
+        "n10",
+        "n10-2",
+        "n10-10",
+        ordered[-1],
+        "node²",
+    ]

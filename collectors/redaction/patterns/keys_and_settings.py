@@ -12,7 +12,7 @@ from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
 from collectors.redaction.patterns.sudo_commands import SUDO
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
 FIELD = rb"(?:[^:\s\\]|\\.){1,80}"  # of pgpass
@@ -99,7 +99,7 @@ SECRET_PATTERNS = (
 )  # fmt: skip
 
 # Files that are secrets as a whole, by the last part of their path.
-SECRET_FILES = when_used(
+SECRET_FILES = lazy_compile(
     r"(?:.*[._/-])?(?:authkeys?|id_(?:rsa|dsa|ecdsa|ed25519)(?:_sk)?|g?shadow-?|\.?pgpass|krb5\.keytab|booth\.key|tokens|pcsd\.key|sasl_passwd|rsyncd\.secrets|chap-secrets|pap-secrets|ipsec\.secrets|smbpasswd|\.?htpasswd|\.?htdigest|opasswd|userlist\.txt|passwd\.client|\.erlang\.cookie|\.vault[_-](?:pass|token)(?:\.txt)?|\.?mylogin\.cnf|secrets\.tdb|passdb\.tdb)"
     r"|.+\.(?:key|keytab|p12|pfx|jks|kdbx|ppk|psk|keyring)"
 )

@@ -9,29 +9,29 @@ from collections.abc import Iterator
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, keeps_arguments, private_arguments
 
-OF_PARAMETER = "arguments in a parameter"
-_COMMAND = when_used(rb"(?:\w*_)?(?:cmd|command)")
-_ARGUMENTS = when_used(rb"\w*_(?:opts?|options|params|parameters)|\w*args")
-_ALSO_OF_MOUNTS = (b"options", b"parameters")  # these are arguments only if they begin with an option
+PARAMETER_ARGUMENTS = "arguments in a parameter"
+_COMMAND = lazy_compile(rb"(?:\w*_)?(?:cmd|command)")
+_ARGUMENTS = lazy_compile(rb"\w*_(?:opts?|options|params|parameters)|\w*args")
+_AMBIGUOUS_NAMES = (b"options", b"parameters")  # these are arguments only if they begin with an option
 _LONGEST_NAME = 64
 _LONGEST_TAG = 8192
-_NAME_BEFORE = when_used(rb"\w*\Z")
-_NAME_BEHIND = when_used(rb"\w{0,20}")
+_NAME_BEFORE = lazy_compile(rb"\w*\Z")
+_NAME_AFTER = lazy_compile(rb"\w{0,20}")
 _QUOTED = rb"""(?:"((?:[^"\\\n]|\\.){1,8192})"|'([^'\n]{1,8192})')"""
-_ASSIGNED = when_used(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
-_IN_TAG = when_used(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
-_IN_DIFF = when_used(rb"'\]: +@value=([^\n]{1,8192})")  # as Pacemaker logs a change of the CIB
-_TO_QUOTE = {b'"': when_used(rb'=((?:[^"\\\n]|\\.){1,8192})"'), b"'": when_used(rb"=([^'\n]{1,8192})'")}
-_CHARACTER = when_used(r'(?s)(?P<entity>&(?:quot|apos|amp|lt|gt|#\d{1,2});)|\\?(?P<quote>")|.')
+_ASSIGNED = lazy_compile(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
+_IN_TAG = lazy_compile(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
+_IN_DIFF = lazy_compile(rb"'\]: +@value=([^\n]{1,8192})")  # as Pacemaker logs a change of the CIB
+_TO_QUOTE = {b'"': lazy_compile(rb'=((?:[^"\\\n]|\\.){1,8192})"'), b"'": lazy_compile(rb"=([^'\n]{1,8192})'")}
+_CHARACTER = lazy_compile(r'(?s)(?P<entity>&(?:quot|apos|amp|lt|gt|#\d{1,2});)|\\?(?P<quote>")|.')
 
 
-def private_in(name: bytes, value: bytes) -> list[Span]:
+def private_spans_in(name: bytes, value: bytes) -> list[Span]:
     """Return the possibly private spans of a parameter's value; they never split an XML entity or an escape."""
     is_command = bool(_COMMAND.fullmatch(name))
-    if not (is_command or _ARGUMENTS.fullmatch(name) or (name in _ALSO_OF_MOUNTS and value.startswith(b"-"))):
+    if not (is_command or _ARGUMENTS.fullmatch(name) or (name in _AMBIGUOUS_NAMES and value.startswith(b"-"))):
         return []
     characters = list(_CHARACTER.finditer(value.decode("latin-1")))
     text = "".join(character["quote"] or html.unescape(character[0]) or " " for character in characters)
@@ -45,7 +45,7 @@ def private_in(name: bytes, value: bytes) -> list[Span]:
 def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
     """Return the parameter name at `offset` and the span of its value, in XML or in crm, pcs or shell syntax."""
     before = _NAME_BEFORE.search(text, max(0, offset - _LONGEST_NAME), offset)
-    after = _NAME_BEHIND.match(text, offset)
+    after = _NAME_AFTER.match(text, offset)
     first, last = before.start() if before else offset, after.end() if after else offset
     if text.endswith((b' name="', b" name='"), 0, first):
         begin, end = text.rfind(b"<", max(0, first - _LONGEST_TAG), first), text.find(b"<", last, last + _LONGEST_TAG)
@@ -57,17 +57,17 @@ def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
     return (text[first:last].removeprefix(b"OCF_RESKEY_"), value.span(value.lastindex or 0)) if value else None
 
 
-def _of_parameter(text: bytes, begin: int, _end: int) -> Iterator[Span]:
+def _parameter_spans(text: bytes, begin: int, _end: int) -> Iterator[Span]:
     if parameter := parameter_at(text, begin):
         name, (first, last) = parameter
-        yield from ((first + begin, first + end) for begin, end in private_in(name, text[first:last]))
+        yield from ((first + begin, first + end) for begin, end in private_spans_in(name, text[first:last]))
 
 
 # Also consume the value, so that it is not parsed again for each name inside it.
 _NAME_AND_REST = rb"""(?P<a>\w{1,20})(?:=[^\s"']{0,8192}|'\][^\n]{0,8192}|["'][^<>\n]{0,8192})"""
 _ENDINGS = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
-_WHOLE_NAMES = tuple(name + sign for name in (*_ALSO_OF_MOUNTS, b"command") for sign in (b'="', b'"', b"']"))
+_WHOLE_NAMES = tuple(name + sign for name in (*_AMBIGUOUS_NAMES, b"command") for sign in (b'="', b'"', b"']"))
 
 RESOURCE_ARGUMENTS = (
-    SecretPattern(OF_PARAMETER, (*_ENDINGS, *_WHOLE_NAMES), _NAME_AND_REST, 'params cmdline_options="--port 8080 -x «Kx7.pQ2»"', narrow=_of_parameter),
+    SecretPattern(PARAMETER_ARGUMENTS, (*_ENDINGS, *_WHOLE_NAMES), _NAME_AND_REST, 'params cmdline_options="--port 8080 -x «Kx7.pQ2»"', narrow=_parameter_spans),
 )  # fmt: skip

@@ -6,25 +6,25 @@ Sources: "Log format" of sudoers(5); audit_log_user_command(3), which writes a c
 from collections.abc import Iterator
 
 from collectors.redaction.patterns.model import SecretPattern
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, private_arguments
 
 NAME = "arguments of sudo"
 FIELDS = 600  # bytes before the command in which its message begins
-IN_STRING = when_used(rb'(?:[^"\\]|\\.)*')
-VARIABLE = when_used(rb"[^=]*=(.*?)(?= [A-Z_][A-Z0-9_]{0,64}=|\Z)")
+IN_STRING = lazy_compile(rb'(?:[^"\\]|\\.)*')
+VARIABLE = lazy_compile(rb"[^=]*=(.*?)(?= [A-Z_][A-Z0-9_]{0,64}=|\Z)")
 UNKNOWN = "? "  # stands for the program of a continued command, which is in an earlier line
 
 
-def _of_command(text: bytes, begin: int, end: int) -> Iterator[Span]:
-    return _private(text, begin, end, "")
+def _command_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    return _private_spans(text, begin, end, "")
 
 
-def _of_continuation(text: bytes, begin: int, end: int) -> Iterator[Span]:
-    return _private(text, begin, end, UNKNOWN)
+def _continuation_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    return _private_spans(text, begin, end, UNKNOWN)
 
 
-def _private(text: bytes, begin: int, end: int, program: str) -> Iterator[Span]:
+def _private_spans(text: bytes, begin: int, end: int, program: str) -> Iterator[Span]:
     if _is_in_json(text, begin) and (string := IN_STRING.match(text, begin, end)):
         end = string.end()
     offset = begin - len(program)
@@ -39,13 +39,13 @@ def _is_in_json(text: bytes, begin: int) -> bool:
     return fields.rpartition(b'"')[0].rstrip().endswith((b'":', b'" :'))
 
 
-def _of_variables(text: bytes, begin: int, end: int) -> Iterator[Span]:
+def _variable_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
     return (value.span(1) for value in VARIABLE.finditer(text, begin, end))
 
 
 SUDO = (
-    SecretPattern(NAME, (b"; ENV=",), rb"; ENV=(?P<a>[^\n]+?)(?= ; COMMAND=|\r?$)", "USER=root ; ENV=TOK=«Kx7 pQ2» MODE=«live» ; COMMAND=/opt/deploy", elsewhere=False, narrow=_of_variables),
-    SecretPattern(NAME, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", elsewhere=False, narrow=_of_command),
-    SecretPattern(NAME, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", elsewhere=False, narrow=_of_continuation),
+    SecretPattern(NAME, (b"; ENV=",), rb"; ENV=(?P<a>[^\n]+?)(?= ; COMMAND=|\r?$)", "USER=root ; ENV=TOK=«Kx7 pQ2» MODE=«live» ; COMMAND=/opt/deploy", elsewhere=False, narrow=_variable_spans),
+    SecretPattern(NAME, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", elsewhere=False, narrow=_command_spans),
+    SecretPattern(NAME, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", elsewhere=False, narrow=_continuation_spans),
     SecretPattern(NAME, (b'" cmd=',), rb'" cmd=(?P<a>[0-9A-F]{8,})(?= (?:exe|terminal)=)', """msg='cwd="/root" cmd=«63746C204B78372E705132» terminal=pts/0 res=success'""", elsewhere=False),
 )  # fmt: skip

@@ -6,24 +6,24 @@ RFC 7468 (PEM), and "Inline file support" of openvpn(8).
 
 from dataclasses import dataclass
 
-from collectors.redaction.settings.line_values import LineValues, Private
-from collectors.redaction.settings.names import SECRETS, Takes
+from collectors.redaction.settings.line_values import LineValues, PrivateSpan
+from collectors.redaction.settings.names import SECRET_KINDS, SettingKind
 from collectors.redaction.settings.shapes import KnownNames
 from ha_report.files.masked_values import MASKED
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_COMMENT = when_used(r"\s*(?:#+|;+|//+)")
-_OF_COLLECTOR = when_used(r"# ha-report: (?:service-config|a long line is left out|the rest is left out)\s*")
+_COMMENT = lazy_compile(r"\s*(?:#+|;+|//+)")
+_COLLECTOR_COMMENT = lazy_compile(r"# ha-report: (?:service-config|a long line is left out|the rest is left out)\s*")
 # The settings of the cluster's own programs are few and known, and the diagnosis reads them.
-_OF_CLUSTER = when_used(r"\s*(?:export )?(?:PCMK|SBD|COROSYNC)_\w+=")
-_OPENS = when_used(
+_CLUSTER_SETTING = lazy_compile(r"\s*(?:export )?(?:PCMK|SBD|COROSYNC)_\w+=")
+_OPENS = lazy_compile(
     r"""<<[<~-]?\s?["']?(?P<label>[A-Za-z_]\w{0,40})["']?\s*$|(?P<quotes>"{3}|'{3})|(?P<pem>-----BEGIN )"""
     r"""|[=:]\s{0,8}(?P<bracket>[\[(])\s*$|[=:\s](?P<quote>["'])[^"']*$"""
 )
 _ENDS = {"[": "]", "(": ")"}
-_BLOCK_SCALAR = when_used(r"[:-]\s{1,8}(?P<sign>[|>][+\d-]{0,2})\s*$")
-_HAS_NAME = when_used(r"""\s*(?:- )?(?:["']?[\w.-]{1,100}["']?\s*(?:=\s*[^=\s]|:(?:\s|$))|[<\[\]})])""")
-_LONGEST = 16384  # longer lines are masked whole
+_BLOCK_SCALAR = lazy_compile(r"[:-]\s{1,8}(?P<sign>[|>][+\d-]{0,2})\s*$")
+_HAS_NAME = lazy_compile(r"""\s*(?:- )?(?:["']?[\w.-]{1,100}["']?\s*(?:=\s*[^=\s]|:(?:\s|$))|[<\[\]})])""")
+_MAX_LENGTH = 16384  # longer lines are masked whole
 
 
 @dataclass
@@ -35,37 +35,41 @@ class FileValues:
     _depth: int | None = None  # the indentation of the name of a secret, to which deeper lines belong
     _is_scalar: bool = False  # the deeper lines are the secret's value
     _is_block: bool = False  # the deeper lines are settings, secret unless their names say otherwise
-    _carried: Takes = Takes.UNKNOWN  # the kind of value that the previous line still expects
+    _carried: SettingKind = SettingKind.UNKNOWN  # the kind of value that the previous line still expects
     _named_secret: bool = False
 
-    def read(self, line: str) -> list[Private]:
+    def read(self, line: str) -> list[PrivateSpan]:
         """Return the possibly private spans of the next line."""
-        if not line.strip() or _OF_COLLECTOR.fullmatch(line):
+        if not line.strip() or _COLLECTOR_COMMENT.fullmatch(line):
             return []
         if self._terminator:
             return self._within_secret(line)
         depth = len(line) - len(line.lstrip(" \t-"))
         if self._depth is not None and depth <= self._depth:
             self._depth, self._is_scalar, self._is_block = None, False, False
-        if self._is_scalar or len(line) > _LONGEST:
-            return _whole(line, 0, len(line), is_secret=self._is_scalar)
+        if self._is_scalar or len(line) > _MAX_LENGTH:
+            return _whole_span(line, 0, len(line), is_secret=self._is_scalar)
         if comment := _COMMENT.match(line):
-            return _whole(line, comment.end(), len(line), is_secret=False)
-        return [] if _OF_CLUSTER.match(line) else self._setting(line, depth)
+            return _whole_span(line, comment.end(), len(line), is_secret=False)
+        return [] if _CLUSTER_SETTING.match(line) else self._setting(line, depth)
 
-    def _within_secret(self, line: str) -> list[Private]:
+    def _within_secret(self, line: str) -> list[PrivateSpan]:
         end = line.find(self._terminator)
         if end < 0:
-            return _whole(line, 0, len(line), is_secret=True)
+            return _whole_span(line, 0, len(line), is_secret=True)
         after, self._terminator = end + len(self._terminator), ""
         rest = LineValues(" " * after + line[after:], self.known).read_setting()
-        return _whole(line, 0, end, is_secret=True) + rest
+        return _whole_span(line, 0, end, is_secret=True) + rest
 
-    def _setting(self, line: str, depth: int) -> list[Private]:
-        continues = (self._carried in SECRETS or self._depth is not None) and not _HAS_NAME.match(line)
-        kind = Takes.MAYBE_SECRET if continues and (self._carried in SECRETS or self._is_block) else Takes.UNKNOWN
+    def _setting(self, line: str, depth: int) -> list[PrivateSpan]:
+        continues = (self._carried in SECRET_KINDS or self._depth is not None) and not _HAS_NAME.match(line)
+        kind = (
+            SettingKind.MAYBE_SECRET
+            if continues and (self._carried in SECRET_KINDS or self._is_block)
+            else SettingKind.UNKNOWN
+        )
         if continues and self._depth is not None and len(line.split()) == 1:  # a folded value
-            kind = Takes.MAYBE_SECRET
+            kind = SettingKind.MAYBE_SECRET
         opens, scalar = _OPENS.search(line), _BLOCK_SCALAR.search(line)
         if opens and (opens["quotes"] or opens["quote"]) and line.count(opens["quotes"] or opens["quote"]) % 2 == 0:
             opens = None
@@ -73,13 +77,15 @@ class FileValues:
         head = line[:cut].rstrip("<~-\"'") if opens and opens["label"] else line[:cut]
         values = LineValues(head, self.known, kind, self._named_secret, self._is_block)
         found = values.read_setting()
-        is_open = values.kind in SECRETS and values.awaits_value
+        is_open = values.kind in SECRET_KINDS and values.awaits_value
         self._track_continuation(line, depth, values, is_scalar=bool(scalar))
         if opens and (is_open or opens["pem"] or (opens["label"] and values.named_secret)):
             end = opens[opens.lastindex or 0]
-            self._terminator, self._carried = "-----END " if opens["pem"] else _ENDS.get(end, end), Takes.UNKNOWN
+            self._terminator, self._carried = "-----END " if opens["pem"] else _ENDS.get(end, end), SettingKind.UNKNOWN
             return found + (
-                [] if opens["label"] else _whole(line, opens.end(opens.lastindex or 0), len(line), is_secret=is_open)
+                []
+                if opens["label"]
+                else _whole_span(line, opens.end(opens.lastindex or 0), len(line), is_secret=is_open)
             )
         if opens and not opens["label"]:
             found += LineValues(" " * cut + line[cut:].replace('"', " ").replace("'", " "), self.known).read_command(
@@ -88,28 +94,28 @@ class FileValues:
         return found
 
     def _track_continuation(self, line: str, depth: int, values: LineValues, *, is_scalar: bool) -> None:
-        is_open = values.kind in SECRETS and values.awaits_value
+        is_open = values.kind in SECRET_KINDS and values.awaits_value
         has_secret = any(part.is_secret for part in values.found)
-        is_continued = line.rstrip().endswith("\\") and (has_secret or values.kind in SECRETS)
+        is_continued = line.rstrip().endswith("\\") and (has_secret or values.kind in SECRET_KINDS)
         is_assigned = line.rstrip().endswith((":", "=", "=>", ",")) or (
-            values.kind is Takes.SECRET and len(line.split()) == 1
+            values.kind is SettingKind.SECRET and len(line.split()) == 1
         )
-        self._carried = Takes.SECRET if is_continued or (is_open and is_assigned) else Takes.UNKNOWN
+        self._carried = SettingKind.SECRET if is_continued or (is_open and is_assigned) else SettingKind.UNKNOWN
         self._named_secret = values.named_secret and not self._named_secret
         if values.open_tag and (
-            values.kind is Takes.SECRET or values.open_tag.lower().endswith(("key", "-auth", "crypt"))
+            values.kind is SettingKind.SECRET or values.open_tag.lower().endswith(("key", "-auth", "crypt"))
         ):
-            self._terminator, self._carried = f"</{values.open_tag}", Takes.UNKNOWN
+            self._terminator, self._carried = f"</{values.open_tag}", SettingKind.UNKNOWN
         elif is_open and is_scalar:
-            self._depth, self._is_scalar, self._carried = depth, True, Takes.UNKNOWN
-        elif self._depth is None and (has_secret or (is_open and (is_assigned or values.kind is Takes.SECRET))):
+            self._depth, self._is_scalar, self._carried = depth, True, SettingKind.UNKNOWN
+        elif self._depth is None and (has_secret or (is_open and (is_assigned or values.kind is SettingKind.SECRET))):
             self._depth, self._is_block = depth, is_open
 
 
-def _whole(line: str, begin: int, end: int, *, is_secret: bool) -> list[Private]:
+def _whole_span(line: str, begin: int, end: int, *, is_secret: bool) -> list[PrivateSpan]:
     """Return one span for a part of a line, without surrounding blanks; none if there is nothing to mask."""
     text = line[begin:end]
     if not MASKED.sub("", text).strip(" \t\r\"',;#=-"):
         return []
     begin += len(text) - len(text.lstrip())
-    return [Private(begin, begin + len(text.strip()), is_secret)]
+    return [PrivateSpan(begin, begin + len(text.strip()), is_secret)]

@@ -6,7 +6,7 @@ Any plain word can be a password, so unlisted words are masked.  Add only techni
 from functools import cache, lru_cache
 
 from collectors.redaction.common_words import ALL_WORDS, SYSTEM_USERS
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 SWITCHES = frozenset("yes no on off true false none null nil enabled disabled enable disable auto required".split())
 _TERMS = """
@@ -59,14 +59,14 @@ whitelist wide window work worker working writable writeable writer wsgi wsrep w
 awk bash cat cd chmod chown cp curl cut dash env exec find flock grep gunicorn install kill killall ln logger ls mkdir mv nohup perl
 catalog httpd kib mib gib kb mb gb tb ms pidof pkill printf rm ruby runuser sed su sudo systemctl tail tar tee touch tr umount wget xargs notty pts defunct
 """
-_PIECE = when_used(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
-_WORD_AND_NUMBER = when_used(
+_PIECE = lazy_compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
+_WORD_AND_NUMBER = lazy_compile(
     r"(?:[A-Za-z]{6}|[A-Z][a-z]{2,5}|(?i:admin|root|test|user|pass|hello))\d"
 )  # a weak password
 _SHORTEST_PART = 3  # letters of each word in one such as "datadir"
 _SHORTEST_MISSPELT = 5
-_LONGEST = 40
-_MOST_DIGITS = 2  # as in eth10 and pop3; "admin2026" is a password
+_MAX_LENGTH = 40
+_MAX_DIGITS = 2  # as in eth10 and pop3; "admin2026" is a password
 _SIZES = ("128", "256", "384", "512")  # of hashes and ciphers
 
 
@@ -84,7 +84,7 @@ def words_of(name: str) -> list[str]:
 def _is_term(word: str) -> bool:
     """Return whether a lower-case word is listed, or is a compound of two listed words."""
     listed = _keywords()
-    cuts = range(_SHORTEST_PART, min(len(word), _LONGEST) - _SHORTEST_PART + 1)
+    cuts = range(_SHORTEST_PART, min(len(word), _MAX_LENGTH) - _SHORTEST_PART + 1)
     return word in listed or any(word[:cut] in listed and word[cut:] in listed for cut in cuts)
 
 
@@ -102,7 +102,7 @@ def is_keyword(text: str) -> bool:
     words = words_of(text)
     terms = [word for word in words if len(word) > 1 and not word.isdigit()]
     numbers = [word for word in words if word.isdigit() and word not in _SIZES]
-    is_sparse = len(words) <= 2 * len(terms) + 1 and all(len(number) <= _MOST_DIGITS for number in numbers)
+    is_sparse = len(words) <= 2 * len(terms) + 1 and all(len(number) <= _MAX_DIGITS for number in numbers)
     return bool(terms) and is_sparse and text.isascii() and all(map(_is_term, terms))
 
 
@@ -113,16 +113,14 @@ def resembles_keyword(text: str) -> bool:
 
 
 def _is_misspelt(word: str) -> bool:
-    return _SHORTEST_MISSPELT <= len(word) <= _LONGEST and not _nearly_keywords().isdisjoint(with_a_letter_less(word))
+    return _SHORTEST_MISSPELT <= len(word) <= _MAX_LENGTH and not _nearly_keywords().isdisjoint(deletion_variants(word))
 
 
 @cache
 def _nearly_keywords() -> frozenset[str]:
-    return frozenset(
-        near for word in _keywords() if len(word) > _SHORTEST_MISSPELT for near in with_a_letter_less(word)
-    )
+    return frozenset(near for word in _keywords() if len(word) > _SHORTEST_MISSPELT for near in deletion_variants(word))
 
 
-def with_a_letter_less(word: str) -> list[str]:
+def deletion_variants(word: str) -> list[str]:
     """Return a word and its one-letter deletions; two words that share one differ by at most a typo."""
     return [word, *(word[:index] + word[index + 1 :] for index in range(len(word)))]

@@ -9,36 +9,36 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from collectors.redaction.settings.keywords import is_keyword, resembles_keyword
-from collectors.redaction.settings.names import SECRETS, Takes, takes
+from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
 from collectors.redaction.settings.shapes import KnownNames, has_token, is_no_secret, looks_like_password, private_parts
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 _NAME = r"[-$@!]{0,2}[A-Za-z_][\w.-]{0,100}"
 _SIGN = r"(?:=>|[:+?]?=(?!=)|::?(?=\s|$))"
-_ASSIGNMENT = when_used(
+_ASSIGNMENT = lazy_compile(
     rf"""(?:(?P<quote>["'])(?P<quoted>{_NAME})(?P=quote)\]?[ \t]*(?:{_SIGN}|:)|(?P<name>{_NAME})(?:\[\d*\])?[ \t]*{_SIGN})"""
 )
-_NAME_OF_WORDS = when_used(r"(?P<name>[A-Za-z][a-z_]{1,30}(?: [a-z_]{2,30}){1,4})[ \t]*=(?![=>])")  # as in smb.conf
-_SECTION = when_used(r"\[[\w.-]{1,80}\]\s*")
-_TAG = when_used(r"<(?P<closes>/?)(?P<name>\??[A-Za-z][\w:.-]{0,60})(?=[\s>]|/>|$)")
-_QUOTED = when_used(
+_NAME_OF_WORDS = lazy_compile(r"(?P<name>[A-Za-z][a-z_]{1,30}(?: [a-z_]{2,30}){1,4})[ \t]*=(?![=>])")  # as in smb.conf
+_SECTION = lazy_compile(r"\[[\w.-]{1,80}\]\s*")
+_TAG = lazy_compile(r"<(?P<closes>/?)(?P<name>\??[A-Za-z][\w:.-]{0,60})(?=[\s>]|/>|$)")
+_QUOTED = lazy_compile(
     r"""''(?P<doubled>[^'\s][^']*)''|"(?P<double>(?:[^"\\]|\\.)*)"|'(?P<single>(?:[^'\\]|\\.|''[^'\s][^']*'')*)'"""
 )
-_BETWEEN = when_used(r"""(?:[\s,;(){}\[\]>]|(?<=\s):(?=\s)|/>|<<(?=")|<!\[CDATA\[|\\(?=\s|$)|-(?=\s))*""")
-_WORD = when_used(r"""["']?(?:(?!</|[;,(]\s*[A-Za-z][\w.-]{0,60}=)[^\s"'])+|.""")
-_SECRET_WORD = when_used(r"(?:(?!</\w+>|[;,&][A-Za-z][A-Za-z_]{1,20}=[^=\s])(?:\\ |\S))+|.")
-_DIRECTIVE = when_used(r"[$@!.]?[A-Za-z][\w.-]{0,80}")
-_PROGRAM = when_used(r"[-+!@:]{0,3}(?:[\w./@+-]*/[\w.@+-]+|[A-Za-z][\w.-]{0,40}:?)")
-_OPTION = when_used(r"--?[A-Za-z][\w.-]+")
-_NUMBERED = when_used(r"\d[A-Za-z]+\d|\d{4}")
-_WORD_AND_NUMBER = when_used(r"[A-Za-z]{5,80}\d+")
-_COMMENT = when_used(r"[ \t]+[#;!][ \t]")
+_SEPARATORS = lazy_compile(r"""(?:[\s,;(){}\[\]>]|(?<=\s):(?=\s)|/>|<<(?=")|<!\[CDATA\[|\\(?=\s|$)|-(?=\s))*""")
+_WORD = lazy_compile(r"""["']?(?:(?!</|[;,(]\s*[A-Za-z][\w.-]{0,60}=)[^\s"'])+|.""")
+_SECRET_WORD = lazy_compile(r"(?:(?!</\w+>|[;,&][A-Za-z][A-Za-z_]{1,20}=[^=\s])(?:\\ |\S))+|.")
+_DIRECTIVE = lazy_compile(r"[$@!.]?[A-Za-z][\w.-]{0,80}")
+_PROGRAM = lazy_compile(r"[-+!@:]{0,3}(?:[\w./@+-]*/[\w.@+-]+|[A-Za-z][\w.-]{0,40}:?)")
+_OPTION = lazy_compile(r"--?[A-Za-z][\w.-]+")
+_NUMBERED = lazy_compile(r"\d[A-Za-z]+\d|\d{4}")
+_WORD_AND_NUMBER = lazy_compile(r"[A-Za-z]{5,80}\d+")
+_COMMENT = lazy_compile(r"[ \t]+[#;!][ \t]")
 _CLOSING = ",;)}]>\\"
-_OF_A_PAIR = ("value", "val", "default", "string")  # as in name="password" value="x"
-_DEEPEST = 3  # quotes within quotes
+_VALUE_ATTRIBUTES = ("value", "val", "default", "string")  # as in name="password" value="x"
+_MAX_QUOTE_DEPTH = 3  # quotes within quotes
 
 
-class Private(NamedTuple):
+class PrivateSpan(NamedTuple):
     """A part of a text that is masked."""
 
     begin: int
@@ -52,26 +52,26 @@ class LineValues:
 
     text: str
     known: KnownNames
-    kind: Takes = Takes.UNKNOWN  # of the next value
+    kind: SettingKind = SettingKind.UNKNOWN  # of the next value
     named_secret: bool = False  # a value was the name of a secret
     inherited: bool = False  # the line is in a block of secrets
-    found: list[Private] = field(default_factory=list)
+    found: list[PrivateSpan] = field(default_factory=list)
     awaits_value: bool = False
     open_tag: str = ""  # of a secret
     _once: bool = False  # whether `kind` holds for one value only
 
-    def read_setting(self) -> list[Private]:
+    def read_setting(self) -> list[PrivateSpan]:
         """Return what may be private in a line of a configuration."""
         end = len(self.text.rstrip())
         offset = self._skip(0, end)
-        if _SECTION.fullmatch(self.text) and self.kind not in SECRETS:
-            self.kind = Takes.WORD
-        elif self.kind not in SECRETS:
+        if _SECTION.fullmatch(self.text) and self.kind not in SECRET_KINDS:
+            self.kind = SettingKind.WORD
+        elif self.kind not in SECRET_KINDS:
             offset = self._first_name(offset, end)
         self._read(offset, end, 0)
         return self.found
 
-    def read_command(self, *, has_program: bool = True) -> list[Private]:
+    def read_command(self, *, has_program: bool = True) -> list[PrivateSpan]:
         """Return what may be private in a command line, or in a list of variables."""
         offset, end = len(self.text) - len(self.text.lstrip()), len(self.text.rstrip())
         program = self.text[offset:].split(None, 1)[0] if has_program and end else ""
@@ -81,7 +81,7 @@ class LineValues:
         return self.found
 
     def _skip(self, offset: int, end: int) -> int:
-        return _matched(_BETWEEN, self.text, offset, end).end()
+        return _matched(_SEPARATORS, self.text, offset, end).end()
 
     def _first_name(self, offset: int, end: int) -> int:
         """Read the name that starts a line, and a secret that fills the rest of it; return the next offset."""
@@ -93,7 +93,7 @@ class LineValues:
             after = self._assignment(offset, end) or self._directive(offset, end)
         first = end - len(self.text[after:end].lstrip())
         is_bare = offset < after and first < end and self.text[first] not in "\"'[{"
-        if self.kind is Takes.SECRET and is_bare and not self.text.startswith(('"', "'"), offset):
+        if self.kind is SettingKind.SECRET and is_bare and not self.text.startswith(('"', "'"), offset):
             comment = _COMMENT.search(self.text, first, end)
             last = first + len(self.text[first : comment.start() if comment else end].rstrip("\\ \t").removesuffix(";"))
             if last > first:
@@ -106,11 +106,13 @@ class LineValues:
         if word is None or self.text[word.end() : word.end() + 1] not in ("", " ", "\t", "\r", ";", "(", "{"):
             return offset
         is_alone = not self.text[word.end() : end].strip(" \t;")
-        is_known = is_keyword(word[0]) or (not is_alone and (resembles_keyword(word[0]) or takes(word[0]) in SECRETS))
+        is_known = is_keyword(word[0]) or (
+            not is_alone and (resembles_keyword(word[0]) or setting_kind(word[0]) in SECRET_KINDS)
+        )
         if not is_known or not _is_name(word[0]) or _WORD_AND_NUMBER.fullmatch(word[0]):
             return offset
         self._note_name(word[0])
-        self._once = self.kind is Takes.WORD
+        self._once = self.kind is SettingKind.WORD
         return word.end()
 
     def _assignment(self, offset: int, end: int) -> int | None:
@@ -121,27 +123,27 @@ class LineValues:
         group = "quoted" if found["quote"] else "name"
         name, is_last = found[group], self.text[found.end() : found.end() + 1] in ("", " ", '"', "'")
         is_padded = is_last and found[0] == f"{name}=" and name not in (name.upper(), name.lower())  # base64
-        is_sure = resembles_keyword(name) or takes(name) in SECRETS or self.known.has(name)
-        if not _is_name(name) or (not is_sure and (is_padded or (self.kind in SECRETS and self.awaits_value))):
+        is_sure = resembles_keyword(name) or setting_kind(name) in SECRET_KINDS or self.known.has(name)
+        if not _is_name(name) or (not is_sure and (is_padded or (self.kind in SECRET_KINDS and self.awaits_value))):
             return None
         self._note_name(name)
         return found.end()
 
     def _note_name(self, name: str) -> None:
-        self.kind, self._once, self.awaits_value = takes(name), True, True
-        is_pair_value = self.named_secret and name.lower() in _OF_A_PAIR
-        if is_pair_value or (self.inherited and self.kind is Takes.UNKNOWN):
-            self.kind = Takes.SECRET if is_pair_value else Takes.MAYBE_SECRET
-        if self.kind is Takes.MAYBE_SECRET or self.kind is Takes.AMOUNT:
+        self.kind, self._once, self.awaits_value = setting_kind(name), True, True
+        is_pair_value = self.named_secret and name.lower() in _VALUE_ATTRIBUTES
+        if is_pair_value or (self.inherited and self.kind is SettingKind.UNKNOWN):
+            self.kind = SettingKind.SECRET if is_pair_value else SettingKind.MAYBE_SECRET
+        if self.kind is SettingKind.MAYBE_SECRET or self.kind is SettingKind.AMOUNT:
             self._once = name.startswith("-")
 
     def _read(self, offset: int, end: int, depth: int) -> None:
         while (after := self._skip(offset, end)) < end:
             if ";" in self.text[offset:after] and not self.awaits_value:
-                self.kind = Takes.UNKNOWN
-            elif "[" in self.text[offset:after] and self.kind in SECRETS:
+                self.kind = SettingKind.UNKNOWN
+            elif "[" in self.text[offset:after] and self.kind in SECRET_KINDS:
                 self._once = False
-            is_attached = self.kind in SECRETS and self.awaits_value and self.text[after - 1 : after] == "="
+            is_attached = self.kind in SECRET_KINDS and self.awaits_value and self.text[after - 1 : after] == "="
             offset = (
                 self._tag(after, end)
                 or (not is_attached and self._assignment(after, end))
@@ -153,33 +155,35 @@ class LineValues:
         tag = _TAG.match(self.text, offset, end)
         if tag is None or not _is_name(tag["name"]):
             return None
-        if self.kind in SECRETS and self.awaits_value and not self.open_tag and not tag["closes"]:
+        if self.kind in SECRET_KINDS and self.awaits_value and not self.open_tag and not tag["closes"]:
             return None
         if tag["closes"]:
-            self.kind, self.open_tag, self.awaits_value = Takes.UNKNOWN, "", False
+            self.kind, self.open_tag, self.awaits_value = SettingKind.UNKNOWN, "", False
         elif not self.open_tag:
             self._note_name(tag["name"])
-            if self.kind in SECRETS and self.text.startswith(">", tag.end()):
+            if self.kind in SECRET_KINDS and self.text.startswith(">", tag.end()):
                 self.open_tag, self._once = tag["name"], False
         return tag.end()
 
     def _quoted(self, offset: int, end: int, depth: int) -> int | None:
         is_escaped = self.text[offset - 1 : offset] == "\\"
-        quoted = _QUOTED.match(self.text, offset, end) if depth < _DEEPEST and not is_escaped else None
-        if quoted is None or (self.kind in SECRETS and self.text[quoted.end() : min(end, quoted.end() + 1)].isalnum()):
+        quoted = _QUOTED.match(self.text, offset, end) if depth < _MAX_QUOTE_DEPTH and not is_escaped else None
+        if quoted is None or (
+            self.kind in SECRET_KINDS and self.text[quoted.end() : min(end, quoted.end() + 1)].isalnum()
+        ):
             return None
         first, last = quoted.span(quoted.lastindex or 0)
-        if self.kind in SECRETS:
+        if self.kind in SECRET_KINDS:
             self._secret(first, last)
         else:
             self._read(first, last, depth + 1)
-            if self.kind not in SECRETS or not self.awaits_value:
-                self.kind = Takes.UNKNOWN
-            self.awaits_value = self.kind in SECRETS
+            if self.kind not in SECRET_KINDS or not self.awaits_value:
+                self.kind = SettingKind.UNKNOWN
+            self.awaits_value = self.kind in SECRET_KINDS
         return quoted.end()
 
     def _word(self, offset: int, end: int) -> int:
-        is_secret = self.kind in SECRETS
+        is_secret = self.kind in SECRET_KINDS
         found = _matched(_SECRET_WORD if is_secret else _WORD, self.text, offset, end)
         word = _without_closing(found[0])
         if word.endswith("(") and not is_secret and len(word) > 1:
@@ -189,13 +193,15 @@ class LineValues:
         if is_secret:
             self._secret(offset, offset + len(word))
             return offset + len(word)
-        parts = [Private(offset + begin, offset + last) for begin, last in private_parts(word, self.kind, self.known)]
+        parts = [
+            PrivateSpan(offset + begin, offset + last) for begin, last in private_parts(word, self.kind, self.known)
+        ]
         self.found += parts
         self._after_value()
         if _OPTION.fullmatch(word) and not parts:
             self._note_name(word)
-        elif _DIRECTIVE.fullmatch(word.replace("/", ".").lstrip("-")) and takes(word) in SECRETS:
-            self.kind, self._once, self.awaits_value, self.named_secret = Takes.MAYBE_SECRET, False, True, True
+        elif _DIRECTIVE.fullmatch(word.replace("/", ".").lstrip("-")) and setting_kind(word) in SECRET_KINDS:
+            self.kind, self._once, self.awaits_value, self.named_secret = SettingKind.MAYBE_SECRET, False, True, True
         return offset + len(word)
 
     def _secret(self, begin: int, end: int) -> None:
@@ -203,13 +209,13 @@ class LineValues:
         value = self.text[begin:end]
         begin += len(value) - len(value.lstrip())
         if (value := value.strip()) and not is_no_secret(value):
-            self.found.append(Private(begin, begin + len(value), self.kind is Takes.SECRET))
+            self.found.append(PrivateSpan(begin, begin + len(value), self.kind is SettingKind.SECRET))
         self._after_value()
 
     def _after_value(self) -> None:
         self.awaits_value = False
         if self._once:
-            self.kind = Takes.UNKNOWN
+            self.kind = SettingKind.UNKNOWN
 
 
 def _is_name(word: str) -> bool:

@@ -8,24 +8,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from collectors.redaction.detect import MASK, Finder, Secret
-from collectors.redaction.patterns.command_lines import OF_PROCESS, OF_UNIT
-from collectors.redaction.patterns.resource_arguments import OF_PARAMETER, parameter_at, private_in
+from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
+from collectors.redaction.patterns.resource_arguments import PARAMETER_ARGUMENTS, parameter_at, private_spans_in
 from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.settings.quoted_lines import QuotedLines
 from collectors.redaction.settings.sections import Sections
 from collectors.redaction.settings.shapes import KnownNames, looks_like_password
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-OF_SERVICE = "setting of a service"
-_NODE = when_used(rb"""<node\b[^<>]{0,400}?\buname=["']([\w-]{1,64})""")
-_RESOURCE = when_used(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})""")
+SERVICE_SETTING = "setting of a service"
+_NODE = lazy_compile(rb"""<node\b[^<>]{0,400}?\buname=["']([\w-]{1,64})""")
+_RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})""")
 _NAMES_IN = {
-    "hosts": when_used(rb"(?m)^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})"),
-    "accounts.txt": when_used(rb"\b[ug]id=\d+\(([\w.-]{1,64})\)"),
-    "passwd": when_used(rb"(?m)^([\w.-]{1,64}):[x*]:\d"),
+    "hosts": lazy_compile(rb"(?m)^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})"),
+    "accounts.txt": lazy_compile(rb"\b[ug]id=\d+\(([\w.-]{1,64})\)"),
+    "passwd": lazy_compile(rb"(?m)^([\w.-]{1,64}):[x*]:\d"),
 }
-_WORD = when_used(rb"""[^\s"',;=:@/]{8,}""")
-_RANDOM = when_used(rb"(?=.*\d)(?=.*[A-Za-z])[A-Za-z0-9+/]{20,}={0,2}")
+_WORD = lazy_compile(rb"""[^\s"',;=:@/]{8,}""")
+_RANDOM = lazy_compile(rb"(?=.*\d)(?=.*[A-Za-z])[A-Za-z0-9+/]{20,}={0,2}")
 _RUN_LETTERS = 4
 
 
@@ -65,34 +65,38 @@ class SettingsMask:
             for line in text[begin:end].split("\n"):
                 for part in reader.read(line):
                     is_sure = part.is_secret and not is_keyword(line[part.begin : part.end])
-                    found.append(Secret(offset + part.begin, offset + part.end, OF_SERVICE, is_sure, offset))
+                    found.append(Secret(offset + part.begin, offset + part.end, SERVICE_SETTING, is_sure, offset))
                 offset += len(line) + 1
-        return [self._numbered(block, secret) for secret in joined(block, found)], found
+        return [self._numbered(block, secret) for secret in merge_secrets(block, found)], found
 
-    def of_commands(self, text: bytes, found: Sequence[Secret]) -> list[Secret]:
+    def number_command_masks(self, text: bytes, found: Sequence[Secret]) -> list[Secret]:
         """Return `found`, in which the arguments of units and resources have numbered masks; these are remembered."""
         found = self._number_parameter_masks(text, found)
-        arguments = [secret for secret in found if secret.name in (OF_UNIT, OF_PROCESS)]
+        arguments = [secret for secret in found if secret.name in (UNIT_COMMAND, PROCESS_ARGUMENTS)]
         if not arguments:
             return list(found)
-        masks = joined(text, arguments)
-        masks = [self._numbered(text, secret) if secret.name == OF_UNIT else secret for secret in masks]
-        self.learn_lines(text, [secret for secret in masks if secret.name == OF_UNIT])
-        return [*masks, *(secret for secret in found if secret.name not in (OF_UNIT, OF_PROCESS))]
+        masks = merge_secrets(text, arguments)
+        masks = [self._numbered(text, secret) if secret.name == UNIT_COMMAND else secret for secret in masks]
+        self.learn_lines(text, [secret for secret in masks if secret.name == UNIT_COMMAND])
+        return [*masks, *(secret for secret in found if secret.name not in (UNIT_COMMAND, PROCESS_ARGUMENTS))]
 
     def _number_parameter_masks(self, text: bytes, found: Sequence[Secret]) -> Sequence[Secret]:
-        arguments = [secret for secret in found if secret.name == OF_PARAMETER]
+        arguments = [secret for secret in found if secret.name == PARAMETER_ARGUMENTS]
         for name, (begin, end) in filter(None, {parameter_at(text, secret.starts) for secret in arguments}):
             unescaped = html.unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
             self.learn_parameter(name, unescaped)
-        masks = [self._numbered(text, secret) for secret in joined(text, arguments)]
-        return [*masks, *(secret for secret in found if secret.name != OF_PARAMETER)] if masks else found
+        masks = [self._numbered(text, secret) for secret in merge_secrets(text, arguments)]
+        return [*masks, *(secret for secret in found if secret.name != PARAMETER_ARGUMENTS)] if masks else found
 
     def learn_parameter(self, name: bytes, value: bytes) -> None:
         """Remember the arguments in a resource parameter; a single word is skipped, since it may also occur as a name."""
-        found = [Secret(*span, OF_PARAMETER, elsewhere=False, starts=0) for span in private_in(name, value)]
+        found = [
+            Secret(*span, PARAMETER_ARGUMENTS, elsewhere=False, starts=0) for span in private_spans_in(name, value)
+        ]
         if found and (b" " in value or value.startswith(b"-")):
-            self.lines.learn(value, 0, len(value), [self._numbered(value, secret) for secret in joined(value, found)])
+            self.lines.learn(
+                value, 0, len(value), [self._numbered(value, secret) for secret in merge_secrets(value, found)]
+            )
 
     def learn_lines(self, text: bytes, masks: Sequence[Secret]) -> None:
         """Remember the lines that have `masks`, which are in order."""
@@ -110,16 +114,16 @@ class SettingsMask:
 def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
     """Yield the password-like words of a masked value, which are then masked in all files."""
     for word in {*_WORD.findall(value), *(() if b" " in value or b"/" in value[:1] else (value,))}:
-        if looks_like_password(word.decode("latin-1")) or (name != OF_PROCESS and _RANDOM.fullmatch(word)):
+        if looks_like_password(word.decode("latin-1")) or (name != PROCESS_ARGUMENTS and _RANDOM.fullmatch(word)):
             yield word
 
 
-def joined(text: bytes, found: Iterable[Secret]) -> list[Secret]:
+def merge_secrets(text: bytes, found: Iterable[Secret]) -> list[Secret]:
     """Sort the secrets, and merge those that overlap or are separated only by blanks."""
     result: list[Secret] = []
     for secret in sorted(found):
         if result and not text[result[-1].end : secret.begin].strip(b" \t"):
-            name = secret.name if result[-1].name == OF_SERVICE else result[-1].name
+            name = secret.name if result[-1].name == SERVICE_SETTING else result[-1].name
             result[-1] = result[-1]._replace(end=max(result[-1].end, secret.end), name=name)
         else:
             result.append(secret)

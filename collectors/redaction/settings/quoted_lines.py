@@ -10,14 +10,14 @@ from itertools import pairwise
 from os.path import commonprefix
 
 from collectors.redaction.detect import Secret
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, literal_finder
 
-SHORTEST = 12  # shorter lines match only as a whole text, or in quotes
+MIN_LINE_LENGTH = 12  # shorter lines match only as a whole text, or in quotes
 HEAD = 32  # leading bytes of a line that are searched for; a quote may be cut off after them
-MOST_LINES = 100_000
-BLANKS = when_used(rb"\s+")
-CUT = when_used(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
+MAX_LINES = 100_000
+BLANKS = lazy_compile(rb"\s+")
+CUT = lazy_compile(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
 
 
 class QuotedLines:
@@ -34,7 +34,7 @@ class QuotedLines:
 
     def learn(self, text: bytes, begin: int, end: int, secrets: Sequence[Secret]) -> None:
         """Remember the line at `begin`:`end` with its `secrets`, both verbatim and with white space collapsed."""
-        if len(self._lines) >= MOST_LINES:
+        if len(self._lines) >= MAX_LINES:
             return
         cuts = [begin, *(min(max(offset, begin), end) for secret in secrets for offset in secret[:2]), end]
         pieces = [text[first:last] for first, last in pairwise(cuts)]
@@ -42,7 +42,7 @@ class QuotedLines:
             line, spans = _joined([form[0].lstrip(), *form[1:-1], form[-1].rstrip()], secrets)
             with self._lock:
                 self._lines.setdefault(line, spans)
-                if len(line) < SHORTEST:
+                if len(line) < MIN_LINE_LENGTH:
                     self._lines.setdefault(b'"%b"' % line, tuple(span.moved(1) for span in spans))
 
     def learn_beginning(self, line: bytes, length: int) -> None:
@@ -77,7 +77,7 @@ class QuotedLines:
 
 
 def _is_searched(line: bytes) -> bool:
-    return len(line) >= SHORTEST or line.startswith(b'"')
+    return len(line) >= MIN_LINE_LENGTH or line.startswith(b'"')
 
 
 def _joined(pieces: Sequence[bytes], secrets: Sequence[Secret]) -> tuple[bytes, tuple[Secret, ...]]:

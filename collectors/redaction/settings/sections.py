@@ -8,32 +8,32 @@ from pathlib import PurePosixPath
 
 from collectors.redaction.settings.file_values import FileValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_PACKED = when_used(r"\.(?:gz|bz2|xz|zst)$")
-_CONFIGURATION = when_used(
+_PACKED = lazy_compile(r"\.(?:gz|bz2|xz|zst)$")
+_CONFIGURATION = lazy_compile(
     r"(?:.*/)?(?:service_config\.txt|[^/]*\.(?:conf|cfg|cnf|cf|ini|ya?ml|toml|properties|env|ora|php|ldif)(?:\.ext)?"
     r"|etc/(?:default|sysconfig|cron\.d|nginx|apache2|httpd)/.+|etc/(?:crontab|environment)|var/spool/cron/.+"
     r"|etc/.+(?:\.(?:xml|json|py|config|repo|cf\.\w+|conf\.\w+)|rc))"
 )
 # The diagnosis reads these, and their formats are known: names and patterns find their secrets.
-_OF_CLUSTER = when_used(
+_CLUSTER_FILE = lazy_compile(
     r"(?:.*/)?(?:(?:corosync|cluster|openais|booth|drbd|lvm|lvmlocal|resolv|dlm|global_common)\.conf|(?:ha|logd)\.cf"
     r"|etc/(?:corosync|cluster|ha\.d|booth|drbd\.d|lvm|selinux|sysconfig/network[^/]*)/.*|systemd/system/.*)"
 )
-_CLUSTER_TEXT = when_used(rb"(?m)<cib\b|^\s{0,8}(?:totem\s?\{|primitive \S+ |resource \S+ \{|arbitrator\s?=)")
+_CLUSTER_TEXT = lazy_compile(rb"(?m)<cib\b|^\s{0,8}(?:totem\s?\{|primitive \S+ |resource \S+ \{|arbitrator\s?=)")
 # Logs that were exported as YAML or the like.
-_LOG_TEXT = when_used(rb"(?m)\d\d:\d\d:\d\d[^\n]{0,100}\[\d{1,8}\]:|^(?:insertId|logName): ")
-JOINED = b"# ha-report: service-config\n"
+_LOG_TEXT = lazy_compile(rb"(?m)\d\d:\d\d:\d\d[^\n]{0,100}\[\d{1,8}\]:|^(?:insertId|logName): ")
+SERVICE_CONFIG_TITLE = b"# ha-report: service-config\n"
 _SUPPORTCONFIG = b"#==[ "
-_HEADING = when_used(r"(?m)^==> (?:/[^\n]*|\(there are more files than are gathered\)\r?)$")
-_SECTION = when_used(r"(?m)^#==\[ [^\n]*\n(?:# (?P<path>/\S+)\r?$)?")
+_HEADING = lazy_compile(r"(?m)^==> (?:/[^\n]*|\(there are more files than are gathered\)\r?)$")
+_SECTION = lazy_compile(r"(?m)^#==\[ [^\n]*\n(?:# (?P<path>/\S+)\r?$)?")
 
 
 def has_configuration(name: str, head: bytes) -> bool:
     """Return whether the file `name`, which begins with `head`, is a service's configuration or may contain some."""
     if (
-        head.startswith(JOINED)
+        head.startswith(SERVICE_CONFIG_TITLE)
         or head.lstrip().startswith(_SUPPORTCONFIG)
         or PurePosixPath(name).name == "service_config.txt"
     ):
@@ -43,7 +43,7 @@ def has_configuration(name: str, head: bytes) -> bool:
 
 def _is_configuration(path: str) -> bool:
     path = _PACKED.sub("", path)
-    return bool(_CONFIGURATION.fullmatch(path)) and not _OF_CLUSTER.fullmatch(path)
+    return bool(_CONFIGURATION.fullmatch(path)) and not _CLUSTER_FILE.fullmatch(path)
 
 
 class Sections:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from collectors.redaction.host_names import OTHER_ENDINGS, SURE_ENDINGS
 from collectors.redaction.settings.keywords import SWITCHES, is_keyword
-from collectors.redaction.settings.names import SECRETS, Takes, takes
+from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
 from ha_report.files.masked_values import MASKED
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, looks_generated
 
 
@@ -25,45 +25,47 @@ class KnownNames(NamedTuple):
 
 
 _UNIT = r"(?i:[kmgtp]i?(?:b(?:it|ps)?)?s?|b|bytes?|[mun]?s|secs?|mins?|[hdwy]|r/[sm]|%)"
-_NUMBER = when_used(rf"[+-]?(?P<whole>\d{{1,20}})(?:\.\d{{1,3}}){{0,2}}(?P<unit>{_UNIT})?|\d{{1,5}}-\d{{1,5}}")
+_NUMBER = lazy_compile(rf"[+-]?(?P<whole>\d{{1,20}})(?:\.\d{{1,3}}){{0,2}}(?P<unit>{_UNIT})?|\d{{1,5}}-\d{{1,5}}")
 _HIGHEST_PORT = 65535
-_IPV4 = when_used(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.])")
-_IPV6 = when_used(r"-?\[?(?P<address>[0-9A-Fa-f:.]{2,45})\]?(?:[:/]\d{1,5})?")
-_MAC = when_used(r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5}")
-_HOST = when_used(r"(?:\*?\.)?[a-z0-9][a-z0-9-]{0,62}(?:\.[a-z0-9][a-z0-9-]{0,62}){0,8}\.(?P<ending>[a-z]{2,12})\.?")
-_PATH = when_used(r"[-+!@]{0,2}(?:~|\.{1,2}|\$\{?\w+\}?|%\w)?/[\w./@+*%${}~-]*")
-_USUAL_FOLDER = when_used(
+_IPV4 = lazy_compile(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.])")
+_IPV6 = lazy_compile(r"-?\[?(?P<address>[0-9A-Fa-f:.]{2,45})\]?(?:[:/]\d{1,5})?")
+_MAC = lazy_compile(r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5}")
+_HOST = lazy_compile(r"(?:\*?\.)?[a-z0-9][a-z0-9-]{0,62}(?:\.[a-z0-9][a-z0-9-]{0,62}){0,8}\.(?P<ending>[a-z]{2,12})\.?")
+_PATH = lazy_compile(r"[-+!@]{0,2}(?:~|\.{1,2}|\$\{?\w+\}?|%\w)?/[\w./@+*%${}~-]*")
+_USUAL_FOLDER = lazy_compile(
     r"[^/]*/(?:etc|var|usr|run|opt|srv|home|root|tmp|dev|proc|sys|mnt|media|s?bin|lib|lib64|boot|data|u0\d|hana|sapmnt)(?:/|$)"
 )
-_FILE = when_used(
+_FILE = lazy_compile(
     r"[\w./*@%${}+-]*\.(?:conf|cfg|cnf|cf|ini|xml|ya?ml|toml|json|properties|env|ora|d|ext|log|pid|sock|socket|service|target"
     r"|mount|timer|pem|crt|cer|key|jks|p12|pfx|keytab|so|jar|war|py|sh|pl|rb|js|php|html?|txt|db|rdb|aof|sql|lock|types|load)"
 )
-_SEGMENT = when_used(r"[A-Za-z0-9]{8,}")
-_TOKEN = when_used(r"(?=.*\d[A-Za-z]+\d)\w{12,}")
-_RANDOM = when_used(rf"{_TOKEN.pattern}|[A-Za-z]+\d{{4,}}")
-_UUID = when_used(r"[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}")
-_VARIABLE = when_used(r"\$[A-Z_]{2,40}\d?|\$\{[A-Za-z_][\w.]{0,60}\}")
-_SIGNS = when_used(r"[%$\\]?[A-Za-z0-9]?|(?:%[>-]?\d?[A-Za-z]|\\[nrt])+|-[A-Za-z0-9]|-X(?:m[sxn]|ss)\d{1,6}[kKmMgG]?")
-_LONG_OPTION = when_used(r"--[a-z]{2,20}\d?(?:[-_.][a-z]{1,20}\d?){0,8}")
-_WELL_KNOWN = when_used(
+_SEGMENT = lazy_compile(r"[A-Za-z0-9]{8,}")
+_TOKEN = lazy_compile(r"(?=.*\d[A-Za-z]+\d)\w{12,}")
+_RANDOM = lazy_compile(rf"{_TOKEN.pattern}|[A-Za-z]+\d{{4,}}")
+_UUID = lazy_compile(r"[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}")
+_VARIABLE = lazy_compile(r"\$[A-Z_]{2,40}\d?|\$\{[A-Za-z_][\w.]{0,60}\}")
+_SIGNS = lazy_compile(
+    r"[%$\\]?[A-Za-z0-9]?|(?:%[>-]?\d?[A-Za-z]|\\[nrt])+|-[A-Za-z0-9]|-X(?:m[sxn]|ss)\d{1,6}[kKmMgG]?"
+)
+_LONG_OPTION = lazy_compile(r"--[a-z]{2,20}\d?(?:[-_.][a-z]{1,20}\d?){0,8}")
+_WELL_KNOWN = lazy_compile(
     r"(?:C|[a-z]{2}_[A-Z]{2})\.(?i:utf-?8)|(?:Etc|Europe|America|Asia|Africa|Australia)/[A-Z][A-Za-z_]{2,20}"
     r"|(?:TLS|SSL)v\d(?:\.\d)?|(?:org|com|java|javax|jakarta)(?:\.[a-z][a-z0-9]{1,20}){1,8}\.[A-Z][A-Za-z0-9]{2,60}"
 )
-_ONE_WORD = when_used(r"[A-Za-z_][\w.-]{0,62}")
-_IDENTIFIER = when_used(r"[-$@!.\\]{0,2}[\w./*-]{1,100}")
-_ATOM = when_used(r"\$\{[\w.]*\}[^,:;=|()\[\]<>@&]*|[^,:;=|(){}\[\]<>@&`]+")
-_URL = when_used(
+_ONE_WORD = lazy_compile(r"[A-Za-z_][\w.-]{0,62}")
+_IDENTIFIER = lazy_compile(r"[-$@!.\\]{0,2}[\w./*-]{1,100}")
+_ATOM = lazy_compile(r"\$\{[\w.]*\}[^,:;=|()\[\]<>@&]*|[^,:;=|(){}\[\]<>@&`]+")
+_URL = lazy_compile(
     r"(?P<scheme>(?:[a-z]{2,12}:)?[a-z][a-z0-9+]{1,20}://)(?:(?P<login>.*)@)?(?P<host>[^/?#]*)(?P<path>[^?#]*)[?#]?(?P<query>.*)"
 )
-_URL_HOST = when_used(r"(?:(?:[a-z0-9$_.*-]{0,253}|\[[0-9a-f:]{2,45}\])(?::\d{1,5})?(?:,|$)){1,16}")
-_DATABASE_URL = when_used(r"jdbc:|postgres|mysql|mariadb|mongodb|amqp|redis")
-_LOGIN = when_used(
+_URL_HOST = lazy_compile(r"(?:(?:[a-z0-9$_.*-]{0,253}|\[[0-9a-f:]{2,45}\])(?::\d{1,5})?(?:,|$)){1,16}")
+_DATABASE_URL = lazy_compile(r"jdbc:|postgres|mysql|mariadb|mongodb|amqp|redis")
+_LOGIN = lazy_compile(
     r"(?<![\w/.-])(?:admin|administrator|root|user|guest|monitor|operator|test)[:%][^/]|^(?:[^:/]*:){3}[^/]*$"
 )
 _SHORTEST_PASSWORD = 8
-_MOST_SIGNS = 4  # a longer run of symbols may be a password
-_LONGEST = 1000  # longer words are masked whole
+_MAX_SIGNS = 4  # a longer run of symbols may be a password
+_MAX_WORD_LENGTH = 1000  # longer words are masked whole
 
 
 def looks_like_password(word: str) -> bool:
@@ -81,23 +83,25 @@ def has_token(name: str) -> bool:
 def is_no_secret(value: str) -> bool:
     """Return whether a secret setting's value is just a switch, a file path, a variable or a mask."""
     path = value.removeprefix("<").removeprefix("file:")
-    is_file = _USUAL_FOLDER.match(path) and (_FILE.fullmatch(path) or path.startswith("/dev/")) and _is_plain(path)
+    is_file = (
+        _USUAL_FOLDER.match(path) and (_FILE.fullmatch(path) or path.startswith("/dev/")) and _has_no_random_part(path)
+    )
     is_reference = _VARIABLE.fullmatch(value) and (value.startswith("${") or "_" in value)
     return bool(
         value.lower() in SWITCHES or value in ("0", "1", "...") or is_file or is_reference or MASKED.fullmatch(value)
     )
 
 
-def private_parts(word: str, kind: Takes, known: KnownNames) -> Iterator[Span]:
+def private_parts(word: str, kind: SettingKind, known: KnownNames) -> Iterator[Span]:
     """Yield what is not known to be harmless in a word that follows a name of this `kind`."""
-    if len(word) > _LONGEST:
+    if len(word) > _MAX_WORD_LENGTH:
         yield 0, len(word)
     elif url := _URL.fullmatch(word):
         yield from (url.span(part) for part in ("login", "query") if url[part] and not MASKED.fullmatch(url[part]))
         is_usual_host = _URL_HOST.fullmatch(url["host"]) and not has_token(url["host"])
-        if not (is_usual_host or is_harmless(url["host"], Takes.WORD, known)):
+        if not (is_usual_host or is_harmless(url["host"], SettingKind.WORD, known)):
             yield url.span("host")
-        path_kind = Takes.WORD if _DATABASE_URL.match(word) else Takes.UNKNOWN
+        path_kind = SettingKind.WORD if _DATABASE_URL.match(word) else SettingKind.UNKNOWN
         if not (is_harmless(url["path"], path_kind, known) or is_harmless(url["path"][1:], path_kind, known)):
             yield url.start("path") + 1, url.end("path")
     elif not is_harmless(word, kind, known):
@@ -115,25 +119,25 @@ def _around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
     done = 0
     for begin, end in (*sorted(kept), (len(word), len(word))):
         first, last = done + (done > 0), begin - (begin < len(word))  # keep the adjacent separator too
-        if first < last and (not kept or not is_harmless(word[first:last], Takes.UNKNOWN, known)):
+        if first < last and (not kept or not is_harmless(word[first:last], SettingKind.UNKNOWN, known)):
             yield first, last
         done = max(done, end)
 
 
-def is_harmless(word: str, kind: Takes, known: KnownNames) -> bool:
+def is_harmless(word: str, kind: SettingKind, known: KnownNames) -> bool:
     """Return whether a word, which may be a list or have a prefix, has only harmless parts."""
     if _is_simple(word, kind, known) or _is_address(word):
         return True
     rest = MASKED.sub("", word)
     if not any(map(str.isalnum, rest)):
-        return len(rest) <= _MOST_SIGNS or len(set(rest)) == 1
+        return len(rest) <= _MAX_SIGNS or len(set(rest)) == 1
     atoms = _ATOM.findall(rest)
-    if _LOGIN.search(rest) or any("/" not in atom and takes(atom) in SECRETS for atom in atoms[:-1]):
+    if _LOGIN.search(rest) or any("/" not in atom and setting_kind(atom) in SECRET_KINDS for atom in atoms[:-1]):
         return False
-    if kind is Takes.WORD and not _is_list_or_endpoint(rest):
-        kind = Takes.UNKNOWN
+    if kind is SettingKind.WORD and not _is_list_or_endpoint(rest):
+        kind = SettingKind.UNKNOWN
     letters = sum(len(atom) == 1 for atom in atoms)
-    return letters <= _MOST_SIGNS and all(_is_simple(atom, kind, known) for atom in atoms)
+    return letters <= _MAX_SIGNS and all(_is_simple(atom, kind, known) for atom in atoms)
 
 
 def _is_list_or_endpoint(word: str) -> bool:
@@ -142,12 +146,12 @@ def _is_list_or_endpoint(word: str) -> bool:
     return "/" not in word and all(not colon or (port.isdigit() and ":" not in host) for host, colon, port in items)
 
 
-def _is_simple(word: str, kind: Takes, known: KnownNames) -> bool:
+def _is_simple(word: str, kind: SettingKind, known: KnownNames) -> bool:
     if number := _NUMBER.fullmatch(word):
-        return kind is Takes.AMOUNT or bool(number["unit"]) or _is_usual(int(number["whole"] or 0))
+        return kind is SettingKind.AMOUNT or bool(number["unit"]) or _is_port_or_round(int(number["whole"] or 0))
     if _PATH.fullmatch(word):
-        return _is_plain(word) and bool(
-            kind is Takes.PATH
+        return _has_no_random_part(word) and bool(
+            kind is SettingKind.PATH
             or _USUAL_FOLDER.match(word)
             or _FILE.fullmatch(word)
             or is_keyword(word)
@@ -157,17 +161,17 @@ def _is_simple(word: str, kind: Takes, known: KnownNames) -> bool:
         return True
     if _IDENTIFIER.fullmatch(word) and is_keyword(word):
         return True
-    is_relative_path = kind is Takes.PATH and "/" in word and _IDENTIFIER.fullmatch(word)
-    is_named = is_relative_path or (kind is Takes.WORD and _ONE_WORD.fullmatch(word))
-    return bool(is_named or _FILE.fullmatch(word) or _is_host(word, known)) and _is_plain(word)
+    is_relative_path = kind is SettingKind.PATH and "/" in word and _IDENTIFIER.fullmatch(word)
+    is_named = is_relative_path or (kind is SettingKind.WORD and _ONE_WORD.fullmatch(word))
+    return bool(is_named or _FILE.fullmatch(word) or _is_host(word, known)) and _has_no_random_part(word)
 
 
-def _is_usual(number: int) -> bool:
+def _is_port_or_round(number: int) -> bool:
     """Return whether a number is a port or a round amount; any other may be a PIN."""
     return number <= _HIGHEST_PORT or number % 1000 == 0 or number % 1024 in (0, 1023) or number % 3600 == 0
 
 
-def _is_plain(word: str) -> bool:
+def _has_no_random_part(word: str) -> bool:
     is_random = not word.startswith("/dev/") and (
         has_token(word) or any(map(_RANDOM.fullmatch, _SEGMENT.findall(word)))
     )

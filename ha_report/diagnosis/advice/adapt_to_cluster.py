@@ -11,15 +11,15 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import KERNEL, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
-_SYSTEMD_COMMAND = when_used(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")
+_SYSTEMD_COMMAND = lazy_compile(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")
 _FILTER_OPTIONS = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
 _MEMBERSHIP_COMMANDS = ("crm_mon ", "crm_node -l")
-_PACEMAKERS_UNIT = when_used(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
+_PACEMAKERS_UNIT = lazy_compile(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
 _PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
 
 

@@ -14,7 +14,7 @@ import shlex
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
@@ -23,19 +23,19 @@ if TYPE_CHECKING:
 
 Tool = Literal["pacemaker", "crm", "pcs", "fence agent", "system"]
 
-_PACEMAKER = when_used(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
-_STARTS_NODE = when_used(r"systemctl start (?:corosync|pacemaker)|service (?:corosync|pacemaker|heartbeat) start")
-_RESUMES = when_used(
+_PACEMAKER = lazy_compile(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
+_STARTS_NODE = lazy_compile(r"systemctl start (?:corosync|pacemaker)|service (?:corosync|pacemaker|heartbeat) start")
+_RESUMES = lazy_compile(
     r"crm_resource .*--(?:cleanup|refresh|clear|un-move|delete-parameter target-role)\b"
     r"|crm (?:node (?:online|ready)|resource (?:start|manage)) |pcs \w+ (?:unstandby|unmaintenance|enable|manage) "
     r"|(?:crm configure property|pcs property set) (?:maintenance-mode|stop-all-resources)=false"
 )
-_PLACEHOLDER = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
-_VALUE_MARKER = when_used("\0(\\d+)\0")
+_PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
+_VALUE_MARKER = lazy_compile("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
 # Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
 _DISK_LISTS = ("sbd_device", "devices")
-_DISK = when_used(r"[^\s,;]+")
+_DISK = lazy_compile(r"[^\s,;]+")
 # Patterns for the start of a command, compiled on first use.
 _SIDE_EFFECTS = (
     (r"crm_resource .* --(?:force-check|validate)\b", Phrase("runs the agent, which may make changes")),

@@ -10,7 +10,7 @@ from shlex import quote
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
@@ -20,8 +20,8 @@ from ha_report.incident.wording.phrases import format_time
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
-_LIKE_FENCING = when_used(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
-_KERNEL_LINE = when_used(r" kernel: ")
+_LIKE_FENCING = lazy_compile(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
+_KERNEL_LINE = lazy_compile(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.

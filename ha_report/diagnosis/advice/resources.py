@@ -9,7 +9,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
@@ -34,7 +34,7 @@ _CLONES = ("clone", "master")
 _PROMOTABLE_ATTRIBUTES = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
 _CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
 _DEFAULTS_UPDATE = (0, 10, 7)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
-_SECONDS = when_used(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
+_SECONDS = lazy_compile(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
 _UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
 _MIN_FAILURE_TIMEOUT_HOURS = 4  # overnight failures must still be listed in the morning

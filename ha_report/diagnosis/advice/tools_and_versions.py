@@ -3,7 +3,7 @@
 import re
 from typing import Literal
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import VersionFacts
@@ -11,11 +11,11 @@ from ha_report.incident.nodes.node_system import system_of
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
-_RED_HAT = when_used(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
-_SUSE = when_used(r"SUSE|SLES", re.IGNORECASE)
-_DEBIAN = when_used(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
+_RED_HAT = lazy_compile(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
+_SUSE = lazy_compile(r"SUSE|SLES", re.IGNORECASE)
+_DEBIAN = lazy_compile(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
 # Releases before Red Hat's 7, SUSE's 12, Debian 8 and Ubuntu 15.04.
-_BEFORE_SYSTEMD = when_used(
+_BEFORE_SYSTEMD = lazy_compile(
     r"\.el[56]|(?:Red Hat|CentOS|Oracle Linux|Scientific)\D*[56]\b|(?:SUSE Linux Enterprise|SLES)\D*1[01]\b"
     r"|Debian\D*[5-7]\b|Ubuntu 1[0-4]\."
 )

@@ -39,7 +39,7 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident

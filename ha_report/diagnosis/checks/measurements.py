@@ -30,8 +30,8 @@ NEAR_LIMIT_SHARE = 0.75  # corosync also warns at this share of the token timeou
 _DURATION = when_used(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
 _PART = when_used(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
-_THRESHOLD = when_used(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
-_NO_PAUSE = when_used("consensus|Dispatch function")
+_THRESHOLD = lazy_compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
+_NO_PAUSE = lazy_compile("consensus|Dispatch function")
 _COROSYNC_LOGS = ("corosync.log", "syslog", "messages", "journal")  # a quiet corosync has no line in them
 _OPERATIONS = ("start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from")
 

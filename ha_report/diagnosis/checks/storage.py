@@ -46,7 +46,7 @@ from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import scheduled
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
-_CONNECTED = when_used(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
+_CONNECTED = lazy_compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
 _HANA = ("SAPHana", "SAPHanaController")
 
 

@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
 from ha_report.diagnosis.investigation.trigger_in_headline import fitted
 from ha_report.diagnosis.rule_definition import with_shown_confidence
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of
 from ha_report.incident.facts.model import FactKind

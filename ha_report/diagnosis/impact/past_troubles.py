@@ -2,7 +2,7 @@
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.claims.subjects import affected_nodes, affected_resources
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident
@@ -10,8 +10,8 @@ from ha_report.incident.results.finding import Finding, Topic
 from ha_report.incident.wording.phrases import format_time
 from ha_report.translation import Phrase
 
-_STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
-_RESTARTS = when_used(r" (?:--)?restart\b")
+_STOPS = lazy_compile(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
+_RESTARTS = lazy_compile(r" (?:--)?restart\b")
 
 
 def as_of_now(finding: Finding) -> Finding:

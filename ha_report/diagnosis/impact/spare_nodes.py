@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failover
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_node_up, whereabouts

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import networking
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, PACKAGE
 from ha_report.incident.event_lookups import between, events_of, quotes
@@ -16,9 +16,9 @@ from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
-_OF_NETWORK = when_used(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
-_FIREWALL = when_used(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
-_DISRUPTIVE = when_used(
+_OF_NETWORK = lazy_compile(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
+_FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
+_DISRUPTIVE = lazy_compile(
     r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
     r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
 )

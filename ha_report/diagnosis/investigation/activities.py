@@ -4,8 +4,8 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import when_used
-from ha_report.files.sudo_arguments import ON_FILES
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.sudo_arguments import FILE_UTILITIES
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.incident.cluster_config.lookups import configured_resources
@@ -19,20 +19,20 @@ from ha_report.incident.tolerances import PACKAGE_INSTALLED
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_MESSAGE = when_used(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
-_BEGUN = when_used(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
-_DONE = when_used(
+_MESSAGE = lazy_compile(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
+_BEGUN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
+_DONE = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
 )
-_CRON = when_used(r"\(\S+\) CMD \((.+)\)")
-_SCRIPT = when_used(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
-_ROUTINE = when_used(
+_CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
+_SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
+_ROUTINE = lazy_compile(
     r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
 )
-_TOOL = when_used(
+_TOOL = lazy_compile(
     r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
 )
-_NO_EDIT = when_used(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
+_NO_EDIT = lazy_compile(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
 
 
 @dataclass(eq=False)
@@ -92,7 +92,7 @@ def _of_change(change: Change) -> Activity:
             if change.user
             else Phrase("{name} was changed", name=name)
         )
-    elif name in ON_FILES and (target := (change.command or "").split()[-1]).startswith("/"):
+    elif name in FILE_UTILITIES and (target := (change.command or "").split()[-1]).startswith("/"):
         clause = Phrase("{user} changed {name}", user=change.user, name=target)
     else:
         clause = Phrase("{user} ran {name}", user=change.user, name=name)

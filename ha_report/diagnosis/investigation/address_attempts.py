@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.files.safe_regex import from_run_start, when_used
+from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.incident import Incident
@@ -20,22 +20,22 @@ from ha_report.incident.tolerances import ADDRESS_RESTARTED
 from ha_report.translation import Phrase
 
 # findif.sh (resource-agents 3.9.4 and later), then the findif program before it.
-NO_ROUTE = when_used(
+NO_ROUTE = lazy_compile(
     r"Unable to find nic or netmask|Unable to find cidr_netmask|Unable to find nic, or netmask mismatch"
     r"|More than 1 routes match|Cannot use default route w/o netmask|No route to [0-9a-f:.]+|No interface found"
     r"|Unable to find nic\b"
 )
-_NO_NIC = when_used(
-    from_run_start(
+_NO_NIC = lazy_compile(
+    anchor_leading_runs(
         r'Invalid interface name \[(?P<nic>[^\]]+)\]|Device "(?P<device>[^"]+)" does not exist'
         r'|(?P<unknown>\S+): unknown interface|Cannot find device "(?P<absent>[^"]+)"'
     )
 )
-_WRONG = when_used(
+_WRONG = lazy_compile(
     r"IP address \[.*\] not valid|Invalid netmask|Bogus netmask|Invalid broadcast|is mandatory|address collision"
     r"|unrecognized arp_sender|exceeds maximum character|inet prefix is expected"
 )
-FINDIF = when_used(r"findif.*failed")
+FINDIF = lazy_compile(r"findif.*failed")
 _RCS = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
 OF_ROUTE = ("no-segment", "interface-down")
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.diagnosis.investigation.symptom_match import has_usable_values
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import END_OF_TIME, MAX_TEXT_LENGTH, between, events_of, file_rank, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
@@ -23,8 +23,8 @@ from ha_report.times import SECOND
 _GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
 _STATEMENTS = ("unexplained", "daemon-warning")
 _NO_DIGITS = str.maketrans("", "", "0123456789")
-_SERVANT = when_used(r"\s*(/\S+?):\s")
-_CHATTER = when_used(r"\b(?:info|debug|trace)\b")
+_SERVANT = lazy_compile(r"\s*(/\S+?):\s")
+_CHATTER = lazy_compile(r"\b(?:info|debug|trace)\b")
 _MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 

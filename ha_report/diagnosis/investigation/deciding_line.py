@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.program_messages import (
     system_statements,
 )
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
@@ -30,19 +30,21 @@ from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 
 # What a client hears from a service that is only slow.
-_NOT_YET = when_used(
+_NOT_YET = lazy_compile(
     r"(?i)refused|starting up|shutting down|not (?:yet|ready|running)|timed? ?out|\bbusy\b|\bloading|in progress|try again|retrying"
     r"|can(?:no|')t connect|(?:sock|pid).{0,200}(?:no such file|not found|not exist)|already (?:running|started)"
 )
-_OF_REQUEST = when_used(r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)")  # a server survives a bad request
-_AT_WORK = when_used(
+_OF_REQUEST = lazy_compile(
+    r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)"
+)  # a server survives a bad request
+_AT_WORK = lazy_compile(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
 )
-_GOES_ON = when_used(
+_GOES_ON = lazy_compile(
     r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
 )
-_TIDYING_UP = when_used(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
-_FAREWELL = when_used(
+_TIDYING_UP = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+_FAREWELL = lazy_compile(
     r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
 )
 

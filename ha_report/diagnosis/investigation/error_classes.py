@@ -2,14 +2,14 @@
 
 import re
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.knowledge.base import built_in_symptoms, cached_by_site, site
 from ha_report.knowledge.model import Symptom
 
 _SEARCHED = 2048  # characters of a message
-_ENDPOINT = when_used(r"(?<![\w./-])((?:\d{1,3}\.){3}\d{1,3}|localhost)['\")]?(?::|,? port |, )(\d{2,5})\b")
+_ENDPOINT = lazy_compile(r"(?<![\w./-])((?:\d{1,3}\.){3}\d{1,3}|localhost)['\")]?(?::|,? port |, )(\d{2,5})\b")
 OF_NETWORK = frozenset({Error.IN_USE, Error.NOT_LOCAL, Error.NO_ANSWER, Error.UNRESOLVED})
 OF_CONTENT = (Error.SYNTAX, Error.KEY, Error.UNSET)
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Evidence
@@ -22,30 +22,30 @@ _OFFLOADS = Phrase(
 # The kernel's words, and what they mean; a hung card also loses its link, so it comes first.
 _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
     (
-        when_used(r"Detected (?:Hardware|Tx) Unit Hang|Reset adapter unexpectedly|TX driver issue detected"),
+        lazy_compile(r"Detected (?:Hardware|Tx) Unit Hang|Reset adapter unexpectedly|TX driver issue detected"),
         lambda card: Phrase("{card} hung", card=card),
     ),
     (
-        when_used(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
+        lazy_compile(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
         lambda card: Phrase("{card} stopped transmitting", card=card),
     ),
     (
-        when_used(
+        lazy_compile(
             r"[Ff]irmware (?:error|not responding|hang)|[Ff]atal (?:firmware )?error|health poll failed|PCIe link lost|MC assert"
         ),
         lambda card: Phrase("the firmware of {card} failed", card=card),
     ),
     (
-        when_used(r"[Ll]ink (?:is|status definitely) [Dd]own|: link down\b|[Ll]ost carrier"),
+        lazy_compile(r"[Ll]ink (?:is|status definitely) [Dd]own|: link down\b|[Ll]ost carrier"),
         lambda card: Phrase("{card} lost its link", card=card),
     ),
 )
-_DEAD_BOND = when_used(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
-_OF_KERNEL = when_used(
+_DEAD_BOND = lazy_compile(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
+_OF_KERNEL = lazy_compile(
     r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
 )
 # "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".
-_NIC = when_used(
+_NIC = lazy_compile(
     r"NETDEV WATCHDOG: (?P<watched>[\w.@-]+)|for interface (?P<bonded>[\w.@-]+)|\b[0-9a-f]{4}:[0-9a-f]{2}:\S+ (?P<named>[a-z][\w.@-]*): "
     r"|kernel: (?!.*for interface )(?:\[ *[\d.]+\] )?(?:\w+: )?(?P<first>(?:e[nmt]|ib|nic|bond|p\d)[\w.@-]*)[: ]"
 )

@@ -11,7 +11,7 @@ from functools import cache, lru_cache
 from itertools import chain, islice
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.event_lookups import SYSTEM_PROGRAMS
 from ha_report.incident.history.later_recovery import cluster_recovered_after, has_worked
@@ -30,33 +30,33 @@ from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 from ha_report.times import SECOND
 
-_MAY_TELL = when_used(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
+_MAY_TELL = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _ANY_DAY = (0, 0)
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _MOST_FAILURES = 20  # the latest, near which lines count
-_NO_TROUBLE = when_used(
+_NO_TROUBLE = lazy_compile(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
     re.IGNORECASE,
 )
-_SCRIPT_ERROR = when_used(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
+_SCRIPT_ERROR = lazy_compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
 # Commands that print a state, a setting or a file: words such as "failed" and "missing" in it are no messages.
-_SHOWS_STATE = when_used(
+_SHOWS_STATE = lazy_compile(
     r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+tool)\b"
     r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
 )
-_PROGRAM = when_used(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
+_PROGRAM = lazy_compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
 _PRINT_FILES = ("cat", "tail", "head", "less", "more", "grep", "egrep")
-_LOG_FILE = when_used(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
+_LOG_FILE = lazy_compile(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
 # A time near the beginning makes a line one of a log, whatever its format; a status has words before its times.
-_OWN_TIME = when_used(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
-_LEVEL_INSIDE = when_used(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
-_DETAILS = when_used(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
-_BELOW_WARNING = when_used(r"[:)]\s+(?:notice|info|debug|trace): ")
+_OWN_TIME = lazy_compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
+_LEVEL_INSIDE = lazy_compile(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
+_DETAILS = lazy_compile(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
+_BELOW_WARNING = lazy_compile(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
-_PASSED_ON = when_used(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
-_AT_PLACE = when_used(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
-_OF_TRACE = when_used(r"\++ ")  # set -x, as for trace_ra
-_OF_DMESG = when_used(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
+_PASSED_ON = lazy_compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_AT_PLACE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
+_OF_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
+_OF_DMESG = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
 
 class PastedLine(NamedTuple):

@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.pasted_lines import (
     open_lines,
     pasted_lines,
 )
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.event_lookups import between, events_of
@@ -48,11 +48,11 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
 # They log errors on any busy machine, and seldom about a resource.
-_BACKGROUND = when_used(
+_BACKGROUND = lazy_compile(
     r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
     r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
 )
-_NOT_STARTED = when_used(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
+_NOT_STARTED = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
 _SHORT = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
 _LINES_OF_INFO = 2

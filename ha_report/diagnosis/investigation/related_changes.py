@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.symptom_match import names_a_cause
 from ha_report.diagnosis.investigation.triggered_finding import with_trigger
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import (
     BOOT,
@@ -49,22 +49,22 @@ from ha_report.translation import Phrase
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
 _MOST_TRIGGERED = 12
 _OPEN_TO_ALL = " 0755"  # as nearly all folders on the way to a file are: that locks nobody out
-_WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
-_SUFFIX = when_used(r"\.[a-z]{1,7}(?![\w/.-])")  # of a file: it says what kind it is, not whose
-_ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
+_WORD, _PATH = lazy_compile(r"[a-z]{3,}"), lazy_compile(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
+_SUFFIX = lazy_compile(r"\.[a-z]{1,7}(?![\w/.-])")  # of a file: it says what kind it is, not whose
+_ADDRESS = lazy_compile(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
 _COMMON_WORDS = frozenset(
     "res rsc ocf lsb bin var lib etc usr run service server cluster systemd resource agent".split()
 )
-_OF_STACK = when_used(
+_OF_STACK = lazy_compile(
     r"corosync|pacemaker|knet|kronosnet|libqb|\bsbd\b|fence[-_]|heartbeat|^linux-image|^kernel(?:-core|-default)?$|/etc/hosts\b"
     r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
     r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
 )
-_ENDS = when_used(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
+_ENDS = lazy_compile(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
 _OF_ROUTES = ("ip ", "route ", "nmcli ", "ifdown ")
-_UNRESOLVED = when_used(r"(?i)resol[vu]|name or service|host ?name|unknown host|host not found")
-_UNREACHABLE = when_used(r"(?i)unreachable|no route")
-_OF_FENCING = when_used(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
+_UNRESOLVED = lazy_compile(r"(?i)resol[vu]|name or service|host ?name|unknown host|host not found")
+_UNREACHABLE = lazy_compile(r"(?i)unreachable|no route")
+_OF_FENCING = lazy_compile(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
 
 
 class _Touch(IntEnum):

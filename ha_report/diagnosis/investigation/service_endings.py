@@ -6,7 +6,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import lines_between
 from ha_report.incident.model.core import Source
@@ -14,11 +14,11 @@ from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
-_TOLD_TO_END = when_used(
+_TOLD_TO_END = lazy_compile(
     r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
     r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
 )
-_PROCESS_ENDED = when_used(
+_PROCESS_ENDED = lazy_compile(
     r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"
 )
 

@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
 from ha_report.incident.lines.message_form import is_general
 from ha_report.incident.wording.phrases import join_escaped_lines, strip_trailing_punctuation
@@ -17,14 +17,14 @@ from ha_report.translation import Phrase
 
 SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
-_SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
-_WILDCARD = when_used(r"[*?]|\[.*\]")
+_SHELL_ERROR = lazy_compile(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
+_WILDCARD = lazy_compile(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
-_STEM = when_used(r"[A-Za-z]+")
+_STEM = lazy_compile(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
-GROUP_NUMBER = when_used(r"_\d+$")  # of a group for a value that can be in several places
+GROUP_NUMBER = lazy_compile(r"_\d+$")  # of a group for a value that can be in several places
 _OF_NODES = frozenset(("node", "peer", "target", "primary"))
-_NODE_NAME = when_used(r"['\"]?\w[\w.:-]*['\"]?")
+_NODE_NAME = lazy_compile(r"['\"]?\w[\w.:-]*['\"]?")
 _NULL_POINTERS = ("(null)", "<null>")  # as C and Pacemaker print them
 
 

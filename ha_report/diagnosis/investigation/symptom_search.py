@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.symptom_match import (
     searched,
     symptom_in_messages,
 )
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import without_varying_numbers
@@ -29,7 +29,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ALL, OF_ONE_AGENT, Sym
 
 _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # of which no row is
-_STEM = when_used(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
+_STEM = lazy_compile(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
 _LESS_RELIABLE = ("agent-warning", "agent-output")  # than the errors of an agent, in this order
 
 

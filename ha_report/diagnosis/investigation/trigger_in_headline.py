@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.model.node_system import SystemFacts
@@ -11,8 +11,8 @@ from ha_report.translation import Phrase, with_words, words_in
 LONGEST_HEADLINE = 140
 _SHORTEST_QUOTATION = 30
 _SHORTEST_SETTING, _MASKED_BY = 12, 32  # characters, as in collectors/redaction/settings/quoted_lines.py
-_DEEP_PATH = when_used(r"(?<![\w:/.=])/(?:etc|usr|var|opt|srv|run|home|mnt|lib|data)(?:/[\w.@+-]+)+(/[\w.@+-]+)")
-_LABEL = when_used(r"(?i)pass|pwd|secret|token|key\W*$|auth|cred")  # by these, a secret is found and masked later
+_DEEP_PATH = lazy_compile(r"(?<![\w:/.=])/(?:etc|usr|var|opt|srv|run|home|mnt|lib|data)(?:/[\w.@+-]+)+(/[\w.@+-]+)")
+_LABEL = lazy_compile(r"(?i)pass|pwd|secret|token|key\W*$|auth|cred")  # by these, a secret is found and masked later
 
 
 def with_occasion(title: str, occasion: str) -> str:

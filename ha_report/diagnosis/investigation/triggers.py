@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.activities import Activity, activities_be
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, class_row, classified, subjects_of
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import COMMAND, PACKAGE
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
@@ -30,14 +30,14 @@ from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_ENDS = when_used(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
-_OF_SYSTEM = when_used(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
-_EDITS_ACCOUNT = when_used(r"usermod|userdel|groupmod|groupdel|gpasswd|deluser")
-_WRITES = when_used(
+_ENDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
+_OF_SYSTEM = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
+_EDITS_ACCOUNT = lazy_compile(r"usermod|userdel|groupmod|groupdel|gpasswd|deluser")
+_WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
-_NO_LOCAL_SERVER = when_used(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
+_NO_LOCAL_SERVER = lazy_compile(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
 _HARMLESS_RUNS = 2  # after so many, the time alone does not connect a job with a failure
 
 

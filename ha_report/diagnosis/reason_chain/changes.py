@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import COMMAND, FILE, SETTING, TICKET, Change
 from ha_report.incident.cluster_config.lookups import agent_of
 from ha_report.incident.cluster_config.service_names import programs_of
@@ -20,7 +20,7 @@ _SETTINGS = {
     "disabled": "target-role",
     "opt-in": "symmetric-cluster",
 }
-_CHANGES_FIREWALL = when_used(
+_CHANGES_FIREWALL = lazy_compile(
     r"nft (?:-f|--file|add|insert|replace) |iptables\S* (?:.* )?-[AIR] |iptables\S*-restore\b"
     r"|systemctl (?:start|restart|reload) (?:nftables|iptables|netfilter-persistent)\b"
 )

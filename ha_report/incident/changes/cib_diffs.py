@@ -12,7 +12,7 @@ from itertools import pairwise
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.limits import MOST_DIFFS
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
@@ -25,13 +25,15 @@ Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 # How many lines around a diff's event are read: at first, in a compressed log, and at most.
 _FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 12, 100, 1000
 _MAX_BETWEEN = 10  # lines of other programs within a diff
-_LINE = when_used(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
-_NEXT_DIFF = when_used(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
-_RESULT = when_used(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
-_STEP = when_used(r"/([\w-]+)(?:\[@id='([^']*)'\])?")
-_TAG = when_used(r"<(?P<end>/?)(?P<tag>[\w-]+)")
-_ATTRIBUTE = when_used(r' ([\w-]+)="([^"]*)"')
-_ASSIGNED = when_used(r"(?:^|, )@([\w-]+)=?")
+_LINE = lazy_compile(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
+_NEXT_DIFF = lazy_compile(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
+_RESULT = lazy_compile(
+    r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/"
+)
+_STEP = lazy_compile(r"/([\w-]+)(?:\[@id='([^']*)'\])?")
+_TAG = lazy_compile(r"<(?P<end>/?)(?P<tag>[\w-]+)")
+_ATTRIBUTE = lazy_compile(r' ([\w-]+)="([^"]*)"')
+_ASSIGNED = lazy_compile(r"(?:^|, )@([\w-]+)=?")
 _MARKER = "__crm_diff_marker__"
 DAEMONS = frozenset({"crmd", "cib", "attrd", "pacemaker-controld", "pacemaker-based", "pacemaker-attrd"})
 

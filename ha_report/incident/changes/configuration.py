@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.cib_diffs import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.limits import MOST_CIBS
 from ha_report.incident.changes.model import ADDED, RESOURCE, SETTING, Change
@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import INPUT_BEHIND_DIFF
 
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
-_STATE = when_used(
+_STATE = lazy_compile(
     r"property (?:dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh|expected-quorum-votes|\S+_REPL_INFO|hana_\S+)"
     r"|attributes (?:lpa_\w+_lpt|hana_\S+|\S+-data-status|master-\S+|\S+-(?:last-committed|no-grastate|safe-to-bootstrap))"
 )

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.node_system import PathStatus, SystemFacts
@@ -12,18 +12,20 @@ from ha_report.incident.tolerances import FILE_INSTALLED
 from ha_report.times import SECOND
 
 # Paths that running programs write to.
-_RUNTIME_DATA = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
-_VOLATILE = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+_RUNTIME_DATA = lazy_compile(
+    r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)"
+)
+_VOLATILE = lazy_compile(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
 # Directories of the system; with their usual owner and mode, a new ctime means nothing.
-_SYSTEM_DIRECTORY = when_used(
+_SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
 )
 # Wrappers such as nice and env, which only run the command that follows.
-_WRAPPERS = when_used(
+_WRAPPERS = lazy_compile(
     r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
 )
 # Commands that only read, and shells, as sudo does not log what is typed into them.
-_READ_ONLY = when_used(
+_READ_ONLY = lazy_compile(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
     r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
     r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"

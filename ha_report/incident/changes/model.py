@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import TRUE
 from ha_report.incident.model.core import Source
 from ha_report.incident.wording.phrases import listed
@@ -14,11 +14,11 @@ CONFIGURATION_KINDS = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
 NODE_KINDS = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
 ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 
-_MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
+_MASK = lazy_compile(r"\*{4,}")  # as collectors write it in place of a secret
 _LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
-_BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
-_TIMEOUT = when_used(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
-_MOVE = when_used(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
+_BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+_TIMEOUT = lazy_compile(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
+_MOVE = lazy_compile(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
 
 SENTENCES = {
     (TICKET, "granted"): "The ticket {subject} was granted",

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import RULE, TICKET, Change
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.event_lookups import events_of
@@ -14,8 +14,8 @@ from ha_report.incident.tolerances import STATUS_AGE
 from ha_report.times import microseconds
 
 _EFFECTS = {("granted", True): "granted", ("granted", False): "revoked", ("standby", True): "standby", ("standby", False): "activated"}  # fmt: skip
-_FLAG = when_used(r"\b(?<!-)(granted|standby)=\"?(true|false)")
-_DATE = when_used(
+_FLAG = lazy_compile(r"\b(?<!-)(granted|standby)=\"?(true|false)")
+_DATE = lazy_compile(
     r"(?:date (?P<order>lt|gt) |\b(?P<bound>start|end)=)\"?"
     r"(?P<day>\d{4}-\d\d-\d\d)(?:[T ](?P<clock>\d\d:\d\d(?::\d\d)?) ?(?P<zone>Z|[+-]\d\d:?\d\d)?)?\"?"
 )

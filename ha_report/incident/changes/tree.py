@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.cib_diffs import CREATE, DELETE, Edit, Path
 from ha_report.incident.changes.model import (
     ADDED,
@@ -32,7 +32,7 @@ _SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilizatio
 _OBJECT_SECTIONS = frozenset({*SECTIONS, "fencing-topology"})
 _IDENTIFYING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # attributes that never change
 # How crmsh, pcs and Pacemaker's tools name a setting after its set.
-_USUAL_ID = when_used(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
+_USUAL_ID = lazy_compile(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
 _MAX_DEPTH = 30  # elements; real ones are nested less than ten deep
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configurations, members_in, parents_of, states_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Constraint
@@ -18,10 +18,10 @@ LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that c
 BY_DRBD = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL = ("Optional", "Serialize", "0")
-_STOPS_OR_UNORDERED = when_used(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
-_ROLE = when_used(r"(?i)(?:Master|Promoted|Slave)\b")
-_PROMOTED_ROLE = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
-_PROMOTES = when_used(r":promote\b|\bpromote (?:resource )?\S+ then")
+_STOPS_OR_UNORDERED = lazy_compile(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
+_ROLE = lazy_compile(r"(?i)(?:Master|Promoted|Slave)\b")
+_PROMOTED_ROLE = lazy_compile(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
+_PROMOTES = lazy_compile(r":promote\b|\bpromote (?:resource )?\S+ then")
 
 
 class ConstraintEdge(NamedTuple):

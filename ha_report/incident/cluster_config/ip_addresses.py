@@ -6,7 +6,7 @@ Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 import re
 from collections.abc import Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import (
     agent_of,
     agent_type,
@@ -26,8 +26,8 @@ from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 
-_NAMED_SO = when_used(r"ipaddr|vip|(?:^|[_.-])ip(?:\d|[_.-]|$)", re.IGNORECASE)
-_LINK_DOWN = when_used(r"available, but device has status")
+_NAMED_SO = lazy_compile(r"ipaddr|vip|(?:^|[_.-])ip(?:\d|[_.-]|$)", re.IGNORECASE)
+_LINK_DOWN = lazy_compile(r"available, but device has status")
 
 
 def is_address(failure: Failure) -> bool:

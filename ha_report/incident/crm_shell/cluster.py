@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from itertools import pairwise, takewhile
 from xml.etree.ElementTree import Element
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.crm_shell.resources import CibReferences, Renderer, settings, values
 from ha_report.incident.crm_shell.words import (
     NotExpressible,
@@ -30,7 +30,7 @@ OLD_ACL_WORDS = ("ref", "tag", "attribute")
 _NVPAIR = r"(?:/nvpair\[@name='(?P<attribute>[^']*)'\])?"
 _RESOURCE = r"//primitive\[@id='(?P<id>[^']*)'\]"
 SHORTCUTS = {
-    name: when_used(pattern)
+    name: lazy_compile(pattern)
     for name, pattern in {
         "cib": "/cib",
         "status": "/cib/status",

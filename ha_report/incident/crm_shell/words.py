@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 LINE_CONTINUATION = " \\\n"
 COLLECTIVE_RESOURCES = ("group", "clone", "master", "bundle")
@@ -25,12 +25,12 @@ DEFAULTS = {
     "resource_set": {"sequential": "true", "require-all": "true"},
 }
 
-_PLAIN = when_used(r"[A-Za-z0-9_.-]+")
-_MISREAD = when_used(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # by crmsh, even between quotes
-_WORD = when_used(r"[^\s\"'\\]+", re.ASCII)
-_NAME = when_used(r"[^\s\"'\\=$@][^\s\"'\\=]*", re.ASCII)
-_IDENTIFIER = when_used(r"[A-Za-z_][A-Za-z0-9_.-]*")
-_SCORE = when_used(r"[+-]?(?:INFINITY|[0-9]+)")
+_PLAIN = lazy_compile(r"[A-Za-z0-9_.-]+")
+_MISREAD = lazy_compile(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # by crmsh, even between quotes
+_WORD = lazy_compile(r"[^\s\"'\\]+", re.ASCII)
+_NAME = lazy_compile(r"[^\s\"'\\=$@][^\s\"'\\=]*", re.ASCII)
+_IDENTIFIER = lazy_compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
+_SCORE = lazy_compile(r"[+-]?(?:INFINITY|[0-9]+)")
 _CONTROLS = {code: f"\\{code:03o}" for code in (*range(0x20), 0x7F)}
 _AS_CIBADMIN = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", ord("\r"): r"\r"})
 _ENTITIES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
@@ -21,7 +21,7 @@ from ha_report.incident.nodes.stalls import token_timeout
 from ha_report.incident.tolerances import CLOCK_SKEW, LINK_PINGS, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
-_KNET_LINK = when_used(r"host: (?P<host>\d+) link: (?P<link>\d+)")
+_KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
 _DOWN, _UP = ("down", "dead", "faulty"), ("up", "recovered")
 _WITHOUT_QUORUM = ("lost", "non-primary")
 

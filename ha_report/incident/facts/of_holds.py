@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import ADDED, CONSTRAINT, DELETED
 from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, constraints, is_of_promotion
 from ha_report.incident.cluster_config.lookups import FALSE, configurations, primitives_in
@@ -29,7 +29,7 @@ from ha_report.incident.history.time_bounds import Bounds, at, within
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source, base_name
 
-_BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+_BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 
 
 def bans(incident: Incident) -> list[Fact]:

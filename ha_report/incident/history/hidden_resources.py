@@ -5,14 +5,14 @@ Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ResourceState, Source, base_name
 
 _LINES = 400  # of a status that are read
-_COUNT = when_used(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?")
-_DISABLED = when_used(r"(\d{1,5}) DISABLED")
-_ONLY_ACTIVE = when_used(r"^\W*Active [Rr]esources:")
+_COUNT = lazy_compile(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?")
+_DISABLED = lazy_compile(r"(\d{1,5}) DISABLED")
+_ONLY_ACTIVE = lazy_compile(r"^\W*Active [Rr]esources:")
 _BUNDLE = "ontainer bundle"  # whose members are counted, but not listed
 
 

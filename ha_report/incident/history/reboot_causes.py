@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
 from ha_report.incident.incident import Incident, per_incident
@@ -37,24 +37,24 @@ from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _LINES_BEFORE = 200
-_SHUT_DOWN = when_used(
+_SHUT_DOWN = lazy_compile(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
 )
-_REBOOTS = when_used(
+_REBOOTS = lazy_compile(
     r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
 )
-_STOPS_CLUSTER = when_used(
+_STOPS_CLUSTER = lazy_compile(
     r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
     r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
 )
-_OF_CRON = when_used(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
-_BETWEEN_COMMANDS = when_used(r"[;&|]+ *|\b(?:sudo|then) +")
-_JOB = when_used(
+_OF_CRON = lazy_compile(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
+_BETWEEN_COMMANDS = lazy_compile(r"[;&|]+ *|\b(?:sudo|then) +")
+_JOB = lazy_compile(
     r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
 )
-_ANNOUNCES = when_used(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
+_ANNOUNCES = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
 _OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
-_LOGIN = when_used(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
+_LOGIN = lazy_compile(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
     "guest-shutdown": Phrase("its hypervisor requested it through the guest agent"),
@@ -62,15 +62,19 @@ _REQUESTERS = {
     "reboot-required": Phrase("unattended-upgrades requested it after an upgrade"),
 }
 _OF_SBD = {
-    "disk": when_used(
+    "disk": lazy_compile(
         r"Opening device \S+ failed|Short IO|Unable to read|No longer found a valid header|Cancelling IO request|read failed"
         r"|Servant (?:for )?/\S+ (?:is )?outdated|Majority of devices lost"
     ),
-    "quorum": when_used(r"Quorum lost(?!: Ignore)|requires both nodes present|qdevice is distrusted"),
-    "corosync": when_used(r"Cluster connection terminated|cluster health check: UNHEALTHY|Servant cluster is outdated"),
-    "Pacemaker": when_used(r"(?:pcmk|Pacemaker) health check: UNHEALTHY|(?:Servant pcmk is|Pacemaker state) outdated"),
-    "reset": when_used(r"Rebooting system|No liveness for"),
-    "message": when_used(r"Received command (?:reset|off|crashdump) from"),
+    "quorum": lazy_compile(r"Quorum lost(?!: Ignore)|requires both nodes present|qdevice is distrusted"),
+    "corosync": lazy_compile(
+        r"Cluster connection terminated|cluster health check: UNHEALTHY|Servant cluster is outdated"
+    ),
+    "Pacemaker": lazy_compile(
+        r"(?:pcmk|Pacemaker) health check: UNHEALTHY|(?:Servant pcmk is|Pacemaker state) outdated"
+    ),
+    "reset": lazy_compile(r"Rebooting system|No liveness for"),
+    "message": lazy_compile(r"Received command (?:reset|off|crashdump) from"),
 }
 
 

@@ -8,10 +8,10 @@ from enum import IntEnum
 from functools import lru_cache
 from itertools import chain
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 _SEARCHED = 600  # characters of a message
-_NUMBER = when_used(r"[0-9]+")
+_NUMBER = lazy_compile(r"[0-9]+")
 
 
 class Clarity(IntEnum):
@@ -25,7 +25,7 @@ class Clarity(IntEnum):
 
 # Matched against lower-case text, as re.IGNORECASE is several times slower.
 _STEPS = {
-    Clarity.REASON: when_used(
+    Clarity.REASON: lazy_compile(
         r"no such (?!process)|\bnot found|(?:can(?:no|')t|could ?n[o']t|unable to) find|(?:does|do|did) ?n[o']t (?:exist|match|contain)"
         r"|\bno (?:valid|suitable|usable|active|interface|device|route|space|room|key)\b|\bmissing\b|refused|denied|forbidden|unauthori[sz]ed"
         r"|not (?:be )?(?:authori[sz]ed|permitted|allowed|supported|available|implemented|configured|installed|accessible|executable|readable|writable|mounted|defined|enough|unique|in sync)"
@@ -35,45 +35,45 @@ _STEPS = {
         r"|read-only|out of memory|cannot allocate|exceed|beyond|corrupt|damaged|unreachable|\bexpired|\bstale\b|split.?brain|suspended|\bheld by|orphan"
         r"|(?:older|newer) than|can(?:no|')t locate|is required|is not empty|exists,? but|\bbad (?:file )?format|outdated|verification failed|certificate|no module named"
     ),
-    Clarity.EVENT: when_used(
+    Clarity.EVENT: lazy_compile(
         r"timed?[ -]?out|i/o error|\bh[au]ng\b|stuck|\bblocked\b|unexpected|disconnected|is down\b|link down|offline|degraded|\bdisabled (?:since|due)|crash|segfault|killed"
         r"|\babort|panic|\bbug:|limit (?:\w+ )?reached|interrupt|traceback \(most recent"
     ),
-    Clarity.TROUBLE: when_used(
+    Clarity.TROUBLE: lazy_compile(
         r"\berr(?:or|no)?\b|fail|unable|can(?:not|'t)\b|could ?n[o']t|fatal|\bcrit|emerg\b|alert\b|reject"
     ),
 }
 # Says no more than that an operation failed, or what the cluster does about it.
-_RESTATING = when_used(
+_RESTATING = lazy_compile(
     r"unknown error|generic error|status ?= ?-?\d|return(?:ed|s)? (?:code|-?\d)|exit(?:ed|ing)? with|exit code|\brc ?= ?\d|result(?: of|:)"
     r"|_(?:start|stop|monitor|promote|demote|notify)_\d+|will be fenced|fail-?count|failure-timeout|giving up|action lost|timeout=\d"
 )
-_NAMED_ERROR = when_used(r"[a-z]Error: ")  # a reason, too: "ValueError: "
+_NAMED_ERROR = lazy_compile(r"[a-z]Error: ")  # a reason, too: "ValueError: "
 _LEVELS = {  # the penalty for a low log level
-    9: when_used(r"(?i)\b(?:info|debug|trace)\b\s*[:\]]|\b(?:skipping|ignoring) missing\b"),
-    5: when_used(r"\[(?:Warning|Note)\]"),  # of MySQL, which logs them at each start
-    3: when_used(r"(?i)\bnotice\b\s*[:\]]|successful"),
+    9: lazy_compile(r"(?i)\b(?:info|debug|trace)\b\s*[:\]]|\b(?:skipping|ignoring) missing\b"),
+    5: lazy_compile(r"\[(?:Warning|Note)\]"),  # of MySQL, which logs them at each start
+    3: lazy_compile(r"(?i)\bnotice\b\s*[:\]]|successful"),
 }
 # Daemons that report what others told them.
-_CLUSTER = when_used(
+_CLUSTER = lazy_compile(
     r"\b(?:crmd|pengine|tengine|pacemaker-schedulerd|pacemaker-controld|stonith-ng|attrd|pacemaker-attrd|pacemaker-based)(?:\[\d+\])?\s*[:(]"
 )
 # The level of a program whose output another one logs: "info: RA output: (p_x:monitor:stderr) ERROR ...".
-_INNER_LEVEL = when_used(r"\b(?:ERROR|CRIT(?:ICAL)?|FATAL)\b")
+_INNER_LEVEL = lazy_compile(r"\b(?:ERROR|CRIT(?:ICAL)?|FATAL)\b")
 # A path, a file name, or text in quotes or brackets.
-_NAMED = when_used(r"(?<!\w)/[\w.-]+/|\b[\w-]+\.(?:conf|cfg|xml|sh)\b|'[^']+'|\"[^\"]+\"|\[[^\]]*[a-z][^\]]*\]")
+_NAMED = lazy_compile(r"(?<!\w)/[\w.-]+/|\b[\w-]+\.(?:conf|cfg|xml|sh)\b|'[^']+'|\"[^\"]+\"|\[[^\]]*[a-z][^\]]*\]")
 
 
 # What tools print in agents that work: tput without a terminal, crm_attribute and attrd_updater of an attribute that is not set.
 # crm_resource of 1.1 takes the return code 1 of an agent that it ran for an errno.
-_CHATTER = when_used(
+_CHATTER = lazy_compile(
     r"(?:tput: No value for \$TERM and no -T specified|Error performing operation: (?:No such device or address|Operation not permitted)"
     r"|Could not query value of \S{1,200}: attribute does not exist)(?:; )?"
 )
 _TRACEBACK = "Traceback (most recent call last):"
-_EXCEPTION = when_used(r"(?<![\w.])[A-Za-z_][\w.]{0,80}(?:Error|Exception|\.error): ")
-_SCRIPT = when_used(r'File "(?:[^"]{0,300}/)?([^"/]{1,80})", line ')
-_FRAME = when_used(
+_EXCEPTION = lazy_compile(r"(?<![\w.])[A-Za-z_][\w.]{0,80}(?:Error|Exception|\.error): ")
+_SCRIPT = lazy_compile(r'File "(?:[^"]{0,300}/)?([^"/]{1,80})", line ')
+_FRAME = lazy_compile(
     r'^\s*(?:File "[^"]*", line \d+|Traceback \(most recent call last\):\s*$|During handling of the above)'
 )
 

@@ -3,19 +3,19 @@
 from enum import IntEnum
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
 from ha_report.incident.wording.phrases import join_escaped_lines
 
 _LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
 _SEARCHED = 2048  # characters of a message
 # What programs put before a message: a date and a time in any order, then process, level and module.
-_STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
-_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
+_STAMP = lazy_compile(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
+_TAGS = lazy_compile(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
-_NEXT_LINE = when_used(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
-_WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
-_LEVEL = when_used(
+_NEXT_LINE = lazy_compile(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
+_WRITER = lazy_compile(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
+_LEVEL = lazy_compile(
     r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # a look-ahead for the first character makes the search three times as fast
     r"(?P<fatal>\b(?:FATAL|PANIC|EMERG|ALERT|CRIT(?:ICAL)?|SEVERE)\b|[\[:=<](?:emerg|alert|crit|fatal)\b|\b(?:[Ff]atal(?: error)?|panic):)"
     r"|(?P<error>\bERR(?:OR)?\b|[\[:=<](?:err|error|Error)\b|\b[Ee]rror:)"
@@ -23,45 +23,45 @@ _LEVEL = when_used(
     r"|\b(?i:warning|notice|info|debug):))"
 )
 # The usual form of an error in Unix: what could not be done, a colon, and why.
-_ACTION_AND_REASON = when_used(
+_ACTION_AND_REASON = lazy_compile(
     r"(?i)(?:\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to|error \w+ing) .{3,200}?|\w.{0,200}? failed)(?:: | \(\d+: )[^\W\d_]{2,}\S* \S"
 )
-_AT_LINE = when_used(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program read
+_AT_LINE = lazy_compile(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program read
 # Errors of the C library (strerror(3)) and the like: they do not say what failed.
-_GENERAL = when_used(
+_GENERAL = lazy_compile(
     r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
     r"|connection (?:refused|timed out|reset by peer|aborted)|operation not (?:permitted|supported)|host is down|input/output error"
     r"|no route to host|network is unreachable|broken pipe|file exists|not found|access denied"
     r"|(?:operation )?timed? ?out|(?:operation|authentication) failed"
     r"|no space left on device|read-only file system|name or service not known|temporary failure in name resolution)\W*"
 )
-_ONLY_FAILED = when_used(
+_ONLY_FAILED = lazy_compile(
     r"(?i)^command failed\b|Failed with result|Failed to start [^:]*$|(?:process|Process) exited|repeated too quickly|See [\"']?(?:systemctl|journalctl)"
     r"|(?:is ?n[o']t|not) running|entered failed state|^(?:\S+ ){0,3}(?:failed|aborting|exiting)\W*$"
 )
 # Words that mark a line without a level as an error.  Healthy services log "expired" and "certificate", too.
-_COMPLAINT = when_used(
+_COMPLAINT = lazy_compile(
     r"\b(?:not|(?<!in )no|cannot|unable|bad|wrong|too|invalid|illegal|unknown|missing|denied|refused|in use(?!:)|busy|out of|read-only|must|has expired|is full)\b|n't\b"
     r"|\b(?:fail|corrupt|damaged|mismatch|malformed|incompatible|exceeded|killed|segfault|un(?:reachable|supported|recogni|expected)|timed out)"
     r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
 )
-_SUCCESS = when_used(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
-_ENDING = when_used(r"(?i)shut|stop|exit")
+_SUCCESS = lazy_compile(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
+_ENDING = lazy_compile(r"(?i)shut|stop|exit")
 # What a service tells its clients while it starts or stops.
-_STARTING_OR_STOPPING = when_used(
+_STARTING_OR_STOPPING = lazy_compile(
     r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command"
 )
-_NUMBER = when_used(r"\b0x[0-9a-f]+|\d+")
+_NUMBER = lazy_compile(r"\b0x[0-9a-f]+|\d+")
 # Before a message: corosync's subsystem, a time, a level, the function that logs it, the kernel and its clock.
-_HEAD = when_used(
+_HEAD = lazy_compile(
     r"^(?:\[[A-Z ]{2,6}\]\s+|(?i:error|crit|warn(?:ing)?|notice|emerg):\s+|\(?[a-z]+_\w+[:)]\s+|ocf-exit-reason:"
     r"|RA output: \(\S+\) |\++ (?:ocf_exit_reason |ocf_log \w+ )"
     r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
 )
-_OUTPUT = when_used(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
+_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
 # syslog's tab and line break, and carets below a place
-_POINTERS = when_used(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
-_WORD = when_used(r"[^\W\d_]{3,}")
+_POINTERS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
+_WORD = lazy_compile(r"[^\W\d_]{3,}")
 _DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
 

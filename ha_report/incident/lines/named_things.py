@@ -4,32 +4,32 @@ import posixpath
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.nodes.node_network import Ip, ip_of
 
 _HIGHEST_PORT = 65535
 _IN_PATH = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
-_PATH = when_used(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_IN_PATH})*(?!{_IN_PATH}|\()")
-_RELATIVE = when_used(r"(?<![\w./])\./([\w.+-]*\w)")
-_ADDRESS = when_used(
+_PATH = lazy_compile(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_IN_PATH})*(?!{_IN_PATH}|\()")
+_RELATIVE = lazy_compile(r"(?<![\w./])\./([\w.+-]*\w)")
+_ADDRESS = lazy_compile(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
 )
-_PORT = when_used(
+_PORT = lazy_compile(
     r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost|::|tcp )[:@#](\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp|-(\d{4,5})[\"\]]"
     r"|\([\w.*:'\"]{1,45}, (\d{2,5})\)"
 )
-_WORD = when_used(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
-_LINE = when_used(
+_WORD = lazy_compile(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
+_LINE = lazy_compile(
     r"(?P<path>/[\w.+@/-]+)(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
 )
-_PROGRAM = when_used(
+_PROGRAM = lazy_compile(
     r"(?i)\b(?:command|program|executable|binary):? ['\"]?([\w.+-]+)['\"]?\W*$|(?<![\w/.-])([\w.+-]+): (?:command )?not found"
 )
-_ACCOUNT = when_used(r"(?i)\b(?:for user |(?:user|role|account) (?=['\"]))['\"]?(\w[\w.-]*)")
-_HOST = when_used(
+_ACCOUNT = lazy_compile(r"(?i)\b(?:for user |(?:user|role|account) (?=['\"]))['\"]?(\w[\w.-]*)")
+_HOST = lazy_compile(
     r"(?i)(?:\b(?:host(?: ?name)?|resolve|lookup|connect to|reach|upstream|address)[:=]? ?['\"]?|://)([a-z][\w-]*(?:\.[\w-]+)+)"
 )
-_LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
+_LIBRARY = lazy_compile(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 
 
 class Error(Enum):

@@ -15,9 +15,9 @@ from operator import attrgetter
 from pathlib import Path
 from typing import BinaryIO
 
-from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.kept_lines import KeptLines
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Evidence, Source
 
 MAX_QUOTE_LENGTH = 2000  # characters of a line that are quoted
@@ -26,8 +26,8 @@ NEARBY_LINES = 120  # lines before and after a failure in which its cause is sea
 _BLOCK, _SMALL_BLOCK = 1 << 16, 1 << 12  # bytes per read: in general, and if the line's offset is known
 _QUOTED_BYTES = 4 * MAX_QUOTE_LENGTH  # enough for that many characters of UTF-8
 # crm_mon up to 2.0 breaks the line of a failure before its time (print_failed_action and print_stonith_action of crm_mon).
-_CONTINUED = when_used(r".* (?:status|origin)=.*,")
-_CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
+_CONTINUED = lazy_compile(r".* (?:status|origin)=.*,")
+_CONTINUATION = lazy_compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _MAX_LINES_BACKWARDS = 300  # up to this distance, reading backwards from a known offset is faster
 _PAGE = 100  # lines per cached page
 _MAX_PAGES = 100  # the search for lines that are not routine ends after this many pages
@@ -40,7 +40,7 @@ _ROUTINE_MESSAGES = {
     "systemd-logind": r"New session |Removed session |Session \S+ logged out",
     "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
 }
-_ROUTINE = when_used(
+_ROUTINE = lazy_compile(
     "|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _ROUTINE_MESSAGES.items())
 )
 
@@ -184,7 +184,7 @@ class Quotes:
         path = self._paths.get(file)
         if path is None or not ranges:
             return
-        with suppress(*DAMAGE), opened(path) as stream:
+        with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
             lines = _LineReader(stream, 1, _BLOCK)
             for first, last in ranges:
                 self._prefetched[file, first, last] = lines.stretch(first, last)
@@ -201,7 +201,7 @@ class Quotes:
             return ()
         try:
             # A file with known offsets is not compressed, so that need not be checked.
-            with path.open("rb") if places.passed else opened(path) as stream:
+            with path.open("rb") if places.passed else open_decompressed(path) as stream:
                 passed = self._checkpoints.setdefault(file, [(0, 0)])
                 begin, before = max(places.before(first), _last_before(passed, first))
                 after = places.after(first)
@@ -213,7 +213,7 @@ class Quotes:
                 found = lines.stretch(first, last)
                 passed.extend(offset for offset in lines.passed if offset > passed[-1])
                 return found
-        except DAMAGE:
+        except DECOMPRESSION_ERRORS:
             return ()
 
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.incident import Incident, per_incident
@@ -55,13 +55,13 @@ _PATHS = {
     "SAPHana": r"/trace/(?:nameserver|daemon)",
     "SAPHanaController": r"/trace/(?:nameserver|daemon)",
 }
-_ANY_PATH = when_used("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" in path)))
-_ANY_NAME = when_used("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" not in path)))
+_ANY_PATH = lazy_compile("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" in path)))
+_ANY_NAME = lazy_compile("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" not in path)))
 # "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
 # configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
-_HEADING = when_used(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
-_LOG_PATH = when_used(r"/var/log/[\w.@+~/-]+")
-_ERROR_WORDS = when_used(
+_HEADING = lazy_compile(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
+_LOG_PATH = lazy_compile(r"/var/log/[\w.@+~/-]+")
+_ERROR_WORDS = lazy_compile(
     r"\[(?:\w+:)?(?:error|emerg|alert|crit)\]|\b(?:ERROR|FATAL|PANIC|SEVERE|ALERT|CRITICAL)\b|[Ff]atal|[Ee]rror\b|[Ff]ailed|[Cc]an(?:'t|not)\b"
     r"|[Cc]ould not|[Dd]enied|[Uu]n(?:known|recogni[sz]ed)|[Ii]nvalid|in use"
 )

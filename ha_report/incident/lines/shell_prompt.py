@@ -5,13 +5,13 @@ Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps 
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_PROMPT = when_used(
+_PROMPT = lazy_compile(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"
 )
-_WITHOUT_HOST = when_used(r"[#$] (?P<command>\S.*)")
-_SSH = when_used(r"\bssh\b")  # then the prompt names another node than the one that answers
+_WITHOUT_HOST = lazy_compile(r"[#$] (?P<command>\S.*)")
+_SSH = lazy_compile(r"\bssh\b")  # then the prompt names another node than the one that answers
 MAX_PROMPT_LENGTH = 4096  # characters of a line that can be a prompt
 
 

@@ -4,7 +4,7 @@ from datetime import timezone
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND, instant
@@ -12,11 +12,11 @@ from ha_report.times import SECOND, instant
 DAY_S = 86400
 _HEAD = 80  # characters
 _DATE_AND_HOUR = len("Nov 23 02")  # at their shortest
-_CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
-_EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
-_TIME_OF_DAY = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
+_CLOCK = lazy_compile(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
+_EPOCH = lazy_compile(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
+_TIME_OF_DAY = lazy_compile(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
 _MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
-_DATE = when_used(
+_DATE = lazy_compile(
     r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
 )
 

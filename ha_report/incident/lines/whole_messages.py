@@ -3,33 +3,33 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import clause_of, is_complaint, is_general
 
 _SEARCHED = 2048  # characters of a line
 _MAX_JOINED = 6  # lines of prose
-_INDENTED = when_used(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
+_INDENTED = lazy_compile(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
 _TRACEBACK = "Traceback (most recent call last)"
 # Of Java and JavaScript, Python, Ruby and Go.
-_FRAME = when_used(
+_FRAME = lazy_compile(
     r"(?:#011|\s)*(?:at (?:async |new )?\S+ ?\(.*\)|at \S+:\d+|\.\.\. \d+ (?:more|common frames)|File \".*\", line \d|[~^]+$"
     r"|from \S+:\d+:in |goroutine \d+ \[|\S+\.go:\d+)"
 )
-_EXCEPTION = when_used(
+_EXCEPTION = lazy_compile(
     r"(?:#011|\s)*(?:Caused by: |Exception in thread \"[^\"]*\" )?(?:[a-z_][\w$]*\.)*(?P<words>(?:[A-Z][\w$]*)?(?:Error|Exception)(?:: .*|$))"
     r"|\S+:\d+:in [`'][^']*': (?P<of_ruby>.* \([A-Z][\w:]*\))$"
 )
-_PROGRAMMING_ERROR = when_used(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
-_PYTHON_FILE = when_used(r'File "(/[^"]+)"')
-_ADDITION = when_used(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
-_SENTENCE_END = when_used(r"(?<=[.!?;]) +(?=[A-Z])")
-_ADVICE = when_used(
+_PROGRAMMING_ERROR = lazy_compile(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
+_PYTHON_FILE = lazy_compile(r'File "(/[^"]+)"')
+_ADDITION = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
+_SENTENCE_END = lazy_compile(r"(?<=[.!?;]) +(?=[A-Z])")
+_ADVICE = lazy_compile(
     r"(?i)(?:^|[:,;] (?:then )?|\bplease |\byou (?:must|should|need to|can|may|might)(?: need to| want to| have to)? )"
     r"(?:(?:re-?)?run|use|try|delete|remove|set|increase|raise|reduce|make (?:a|sure)|add|install|execute|consider|create|upgrade|specify)"
     r" (?!of\b|failed|error|to\b|again|later)\S+"
 )
-_REFERS_ELSEWHERE = when_used(
+_REFERS_ELSEWHERE = lazy_compile(
     r"(?i)--help|\s-h\b|for (?:more )?(?:details|information|help)\W*$|journalctl|systemctl status"
 )
 

@@ -11,9 +11,9 @@ from enum import IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
-_FENCE_DEVICE = when_used(r"fence|fencing|stonith|ipmi|(?:^|[_-])st[_-]", re.IGNORECASE)
+_FENCE_DEVICE = lazy_compile(r"fence|fencing|stonith|ipmi|(?:^|[_-])st[_-]", re.IGNORECASE)
 
 
 class OcfRc(IntEnum):
@@ -52,7 +52,7 @@ RUNNING = ("Started", *PROMOTED, *UNPROMOTED)
 MEMBER = ("online", "standby", "maintenance")
 
 
-SCHEDULER_INPUT = when_used(r"pe-(?:input|warn|error)-\d{1,9}")
+SCHEDULER_INPUT = lazy_compile(r"pe-(?:input|warn|error)-\d{1,9}")
 # Format of a status output that reports only that no cluster runs on its node.
 CLUSTER_STOPPED = "cluster-stopped"
 

@@ -8,7 +8,7 @@ without daemons is lost to the others, though the machine and corosync keep runn
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import (
     TimeIndex,
     between,
@@ -23,7 +23,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
 COROSYNC = "corosync"
-_LAYER = when_used("cluster layer|[Cc]orosync|OpenAIS|CPG API")
+_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
 _ASKED = ("15", "2", "1")  # signals that ask a process to end
 
 

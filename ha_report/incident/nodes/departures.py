@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     between,
@@ -49,7 +49,7 @@ from ha_report.incident.tolerances import (
 _WITH_OWN_PEERS = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
 _TO_FENCE = ("fencing-scheduled", "fencing-requested")
 _PROOFS = ("link-lost", "token-lost", *_TO_FENCE)  # the weaker proofs, in the order in which they are quoted
-_NODE_ID = when_used(r"\bnodeid=([1-9]\d*)")
+_NODE_ID = lazy_compile(r"\bnodeid=([1-9]\d*)")
 
 
 class Departure(NamedTuple):

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, configured_resources, machine_facts
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, between, events_of, logged_by
 from ha_report.incident.incident import Incident, per_incident
@@ -11,8 +11,8 @@ from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.tolerances import UNIT_REPORTED
 
-_UNIT = when_used(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
-_OF_THE_CLUSTER = when_used(
+_UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
+_OF_THE_CLUSTER = lazy_compile(
     r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
 )
 

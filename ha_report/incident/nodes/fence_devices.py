@@ -6,7 +6,7 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 
 from collections.abc import Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import (
     FALSE,
     configured_resources,
@@ -24,12 +24,12 @@ from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESUL
 from ha_report.incident.wording.phrases import join_escaped_lines
 
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
-_HOST = when_used(r"[^\s,;]+")
-_ALIAS = when_used(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
+_HOST = lazy_compile(r"[^\s,;]+")
+_ALIAS = lazy_compile(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
 _PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
-_NOISE = when_used(
+_NOISE = lazy_compile(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
     r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second|\bsetlocale: "
 )

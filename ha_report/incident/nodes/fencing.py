@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -38,10 +38,10 @@ _BY_HAND = "a human"  # the fencer's name for whoever confirms: fenced_handle_ma
 _UNFENCING = "on"
 LISTED = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
-_NO_DEVICE = when_used(r"[Nn]o such device|No fence device")
-_TIMED_OUT = when_used(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
+_NO_DEVICE = lazy_compile(r"[Nn]o such device|No fence device")
+_TIMED_OUT = lazy_compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
 # The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
-_CLIENT = when_used(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+")
+_CLIENT = lazy_compile(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+")
 # "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.
 _OF_CLUSTER = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
 

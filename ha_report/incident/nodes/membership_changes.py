@@ -5,7 +5,7 @@ Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which 
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import between, events_of, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -15,9 +15,9 @@ from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.tolerances import CLOCK_SKEW, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
 GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
-_LEFT = when_used(r"\bleft: ([\d ]+)")
-_JOINED = when_used(r"\bjoined: ([\d ]+)")
-_ID = when_used(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
+_LEFT = lazy_compile(r"\bleft: ([\d ]+)")
+_JOINED = lazy_compile(r"\bjoined: ([\d ]+)")
+_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
 _FENCINGS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import VersionFacts
 from ha_report.incident.model.core import Source
@@ -17,7 +17,7 @@ MISSING = Phrase("missing")
 _PRESENT = Phrase("present")
 _CHECKSUM_SHOWN = 8  # digits
 # Sysctls that are node-specific or mere counters.
-_PER_NODE_SYSCTLS = when_used(
+_PER_NODE_SYSCTLS = lazy_compile(
     r"kernel\.(?:hostname|domainname|random\.|ns_last_pid|pty\.nr|sched_domain|perf_event_max_sample_rate)"
     r"|fs\.(?:\w+-(?:nr|state)|quota\.)|.*(?:_count|_key|_secret)$"
 )

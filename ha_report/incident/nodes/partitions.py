@@ -14,7 +14,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.tolerances import LINKS_FIRST, LOSS_REPORTED, ONE_MOMENT, QUORUM_REGAINED, ROUNDING
-from ha_report.numerals import natural
+from ha_report.numerals import natural_sort_key
 
 
 class Partition(NamedTuple):
@@ -135,7 +135,7 @@ def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tu
     writers = {event.writer for departure in group for event in departure.reports}
     # Nodes with a log come first: only they show who is on which side.
     names = sorted(
-        {name for pair in lost_pairs for name in pair}, key=lambda name: (name not in writers, natural(name))
+        {name for pair in lost_pairs for name in pair}, key=lambda name: (name not in writers, natural_sort_key(name))
     )
     sides: list[list[str]] = []
     for name in names:
@@ -146,8 +146,8 @@ def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tu
             side.append(name)
     for side in sides:
         side += [node for node, writer in companions.items() if writer in side and node not in names]
-    ordered = (tuple(sorted(side, key=natural)) for side in sides)
-    return tuple(sorted(ordered, key=lambda side: (-len(side), natural(side[0]))))
+    ordered = (tuple(sorted(side, key=natural_sort_key)) for side in sides)
+    return tuple(sorted(ordered, key=lambda side: (-len(side), natural_sort_key(side[0]))))
 
 
 def stops_without_quorum(incident: Incident) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configured_resources, machine_facts
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.incident import Incident
@@ -13,7 +13,7 @@ from ha_report.translation import Phrase
 
 _MOST_NAMED = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
-_MAPPED = when_used(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
+_MAPPED = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
 
 
 def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:

@@ -3,14 +3,14 @@
 Sources: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts, sbd_settings
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import SbdSlot
 
 _HARMLESS = ("clear", "test", "exit")
-_START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
+_START_MODE = lazy_compile(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
 
 
 def held_slots(incident: Incident) -> dict[str, list[SbdSlot]]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.masked_values import are_comparable, without_numbers
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import addresses
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -14,8 +14,8 @@ from ha_report.incident.model.node_system import ConfigFile, ConfigLine
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
 
-_KEY = when_used(r"[^\s=:]*")
-_TOKEN = when_used(r"[\w.-]+")
+_KEY = lazy_compile(r"[^\s=:]*")
+_TOKEN = lazy_compile(r"[\w.-]+")
 
 
 class LineDifference(NamedTuple):

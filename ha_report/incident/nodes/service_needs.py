@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -16,9 +16,9 @@ from ha_report.incident.nodes.service_config_differences import config_files, di
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
-_OF_ACCOUNT = when_used(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
-_OF_SECRET = when_used(r"(?i)pass|pwd|secret|token|key")
-_HOST = when_used(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
+_OF_ACCOUNT = lazy_compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
+_OF_SECRET = lazy_compile(r"(?i)pass|pwd|secret|token|key")
+_HOST = lazy_compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
 
 

@@ -6,7 +6,7 @@ Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warn
 from bisect import bisect_right
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import between, events_of, time_or_end, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -20,7 +20,7 @@ _WHILE_UP = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
     "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
 )  # fmt: skip
-_WAITED = when_used(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
+_WAITED = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
 
 
 def last_line(incident: Incident, node: str, until_us: int) -> Event | None:

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, TypeVar
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.node_system import SystemSetting, UnitSetting
@@ -26,9 +26,9 @@ _UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a uni
 _TYPES = (".service", ".socket", ".mount", ".timer", ".path")
 _Row = TypeVar("_Row", SystemSetting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
-_COMMAND = when_used(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
-_FILE = when_used(r"(.*) \(ignore_errors=(yes|no)\)")
-_JOB = when_used(
+_COMMAND = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
+_FILE = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
+_JOB = lazy_compile(
     r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Finished|Failed to start|Dependency failed for) (?P<description>.{1,200}?)\.{1,3}"
 )
 _PROPERTIES = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import RUNNING, Evidence, Source, base_name
@@ -20,7 +20,7 @@ _PROGRAMS = {
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
 }  # fmt: skip
 _FILE = "/sysstats.txt"  # of crm report and of ha-report collect
-_HEADER = when_used(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
+_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
 _MOST_LINES = 20_000
 
 

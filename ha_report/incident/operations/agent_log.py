@@ -2,14 +2,14 @@
 
 import re
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.incident.tolerances import UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
-_LEVEL = when_used(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
+_LEVEL = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _BEGAN = ("operation-started", "operation-requested")
 
 

@@ -4,7 +4,7 @@ import posixpath
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_at, stamp_of, stamps_of
@@ -17,8 +17,8 @@ from ha_report.times import SECOND, microseconds
 
 _MAX_FAILURES, _MAX_JOB_LINES, _MAX_RANGES = 5, 5000, 20
 _LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
-_CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
-_TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
+_CRON = lazy_compile(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
+_TIMER = lazy_compile(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
 
 
 class ScheduledJob(NamedTuple):

@@ -1,6 +1,6 @@
 """Phrases that describe a failure: what failed, the agent's reason, and its return code."""
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
 from ha_report.incident.lines.message_form import severe_lines
@@ -26,17 +26,17 @@ _REPORTED = {
     "monitor": Phrase("reported an error during a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
-_CAUSE = when_used(
+_CAUSE = lazy_compile(
     r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
     r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
 )
 # Exit reasons that only say that the service failed.
-_RESTATING = when_used(
+_RESTATING = lazy_compile(
     r"^(?:\S+ ){0,4}?(?:[Ff]ailed to (?:start|stop|launch)|(?:start|stop) (?:of \S+ )?failed|could not be (?:started|stopped)|did not (?:start|stop))\W*$"
 )
-_WORD = when_used(r"[^\W\d_]{2}")  # numbers and punctuation alone are not a reason
+_WORD = lazy_compile(r"[^\W\d_]{2}")  # numbers and punctuation alone are not a reason
 _UNINFORMATIVE = ("[findif] failed", "environment is invalid, resource considered stopped")
-_TIMEOUT_REASON = when_used("did not complete within|Investigate reason for timeout")
+_TIMEOUT_REASON = lazy_compile("did not complete within|Investigate reason for timeout")
 
 
 def attempted(failure: Failure) -> str:

@@ -8,7 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, known_nodes, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
 from ha_report.incident.grouping import grouped, in_runs
@@ -38,32 +38,32 @@ from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.times import SECOND, microseconds
 
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
-_NOISE = when_used(
+_NOISE = lazy_compile(
     r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
     # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
     r"|warning: cannot change directory to|^ls: cannot access '?[^' ]*\*"
 )
-_TIMESTAMP = when_used(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
+_TIMESTAMP = lazy_compile(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
 # All lines of a Python traceback but the last, and what fence agents print after each error.
-_TRACE = when_used(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
+_TRACE = lazy_compile(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
 _DEVICE_LINES = ("fence-agent-output", "unexplained")
 _AGENT_LINES = ("agent-error", "agent-warning", "agent-output")
 # What ha_log() of resource-agents prints to stderr where no log is set: "2016/11/21_10:19:35  CRIT: the message".
-_PRINTED_LINE = when_used(
+_PRINTED_LINE = lazy_compile(
     r"^(?:(?:\d{4}/\d\d/\d\d_|\w{3} [ \d]\d )[\d:]{8}\s+)?(DEBUG|INFO|NOTICE|WARNING|ERROR|CRIT): *(.*)$"
 )
 # The output of an operation that crm_resource ran by hand (tools/crm_resource_runtime.c), below its result.
-_BY_HAND = when_used(r"Operation \w+ for \S+ \(")
-_PRINTED_PREFIX = when_used(r"^\s*>?\s*(?:std(?:err|out): )?")
-_END_OF_OUTPUT = when_used(
+_BY_HAND = lazy_compile(r"Operation \w+ for \S+ \(")
+_PRINTED_PREFIX = lazy_compile(r"^\s*>?\s*(?:std(?:err|out): )?")
+_END_OF_OUTPUT = lazy_compile(
     r"Operation \w+ for \S+ \(|^[\w\[][^#$]{1,60}[#$] |^#|^(?:Cluster|Online|Full|Stack|Resources?)\b"
 )
-_TRACE_OF_SHELL = when_used(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the agent, and its environment
-_WORDS = when_used(r"[^\W\d_]{2}")
+_TRACE_OF_SHELL = lazy_compile(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the agent, and its environment
+_WORDS = lazy_compile(r"[^\W\d_]{2}")
 _EXIT_REASON = "ocf-exit-reason:"
 _KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
 _KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # these never say why it failed
-_PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
+_PATH = lazy_compile(r"(?<!\S)/[\w./-]*[\w-]")
 _SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result
 
 

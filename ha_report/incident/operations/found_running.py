@@ -7,7 +7,7 @@ Sources: Pacemaker Explained, on probes and multiple-active; `abort_transition_g
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import clone_of, parents_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, results_of
 from ha_report.incident.incident import Incident
@@ -19,7 +19,7 @@ from ha_report.incident.tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 
 _UP = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
-_CREATED = when_used(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
+_CREATED = lazy_compile(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 
 
 class FoundRunning(NamedTuple):

@@ -7,15 +7,15 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import ONE_AGENT_RUN
 
-_TARGET = when_used(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
-_GIVEN_UP = when_used(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
+_TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
+_GIVEN_UP = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
 _NEAR_LINES = 5  # between an agent's errors and the result, if the lines have no time
 
 

@@ -3,7 +3,7 @@
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, any_between, results_of
 from ha_report.incident.history.model import PeriodCause
@@ -25,8 +25,8 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import microseconds
 
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
-_TIMEOUT = when_used(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
-_AMOUNT = when_used(r"([\d.]+)([a-z]*)")
+_TIMEOUT = lazy_compile(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
+_AMOUNT = lazy_compile(r"([\d.]+)([a-z]*)")
 _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 
 

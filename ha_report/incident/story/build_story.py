@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.grouping import grouped
@@ -17,7 +17,7 @@ from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording.statements import alike, began, ended, recurred, told_time
 from ha_report.incident.wording.times import are_apart, clock_of
 
-_USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
+_USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 

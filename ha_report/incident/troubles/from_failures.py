@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.cluster_config.service_names import service_names
 from ha_report.incident.history.last_state import whereabouts
@@ -20,7 +20,7 @@ from ha_report.incident.wording.phrases import format_time
 from ha_report.times import microseconds
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
-_SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
+_SCRIPT = lazy_compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
 
 
 @per_incident

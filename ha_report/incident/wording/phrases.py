@@ -4,11 +4,11 @@ from collections.abc import Iterable, Sequence
 from functools import reduce
 from itertools import islice
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
-_QUOTE = when_used(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
+_QUOTE = lazy_compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _LONGEST_QUOTE = 200  # characters; a longer message is a dump
 _MAX_NAMES = 8
 MOST_LISTED = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names

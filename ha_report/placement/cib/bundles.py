@@ -3,7 +3,7 @@
 Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 """
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
@@ -13,9 +13,9 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import NodeScore, Probes, Replica, Resource
 
 _CONTAINERS = ("docker", "podman", "rkt")
-_ADDRESS = when_used(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
+_ADDRESS = lazy_compile(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
 _LAST_HOST = 253  # of a network whose addresses end in 1 to 254
-_NOT_IN_AN_ID = when_used(r"[^\w.-]")
+_NOT_IN_AN_ID = lazy_compile(r"[^\w.-]")
 
 
 def read_bundle(cluster: ClusterModel, element: Element) -> Resource:

@@ -7,7 +7,7 @@ Source: Pacemaker's lib/pengine/pe_digest.c and lib/common/digest.c.
 import hashlib
 from collections.abc import Mapping
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
@@ -18,7 +18,7 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
 _LEFT_OUT = ("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip")
-_MASKED = when_used(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took out
+_MASKED = lazy_compile(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took out
 _DEFAULT_TIMEOUT_MS = 20_000
 
 

@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/failcounts.c.  Since Pacemaker 1.1.17, each oper
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import base_name
 from ha_report.placement.cib.operations import histories_of, interval_of
@@ -13,8 +13,8 @@ from ha_report.placement.cib.values import line_of, milliseconds, score_of, scor
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
-_TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(\d+):")
-_ATTRIBUTE = when_used(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
+_TRANSITION_KEY = lazy_compile(r"-?\d+:-?\d+:(\d+):")
+_ATTRIBUTE = lazy_compile(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
 
 
 class EffectiveFailCount(NamedTuple):

@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_
 
 from enum import IntEnum
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
@@ -14,7 +14,7 @@ from ha_report.placement.cib.values import compared, milliseconds, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
-_MAGIC = when_used(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
+_MAGIC = lazy_compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
 _PROMOTED = ("promoted", "master")
 
 

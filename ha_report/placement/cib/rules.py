@@ -9,13 +9,13 @@ from datetime import datetime
 from operator import eq, ge, gt, le, lt, ne
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.values import compared, milliseconds, parse_date, whole_number
 
-_SUBMATCH = when_used(r"%(\d)")
-_RANGE = when_used(r"(\d*)-?(\d*)")
-_NUMERAL = when_used(r"\d{1,9}(?:\.\d{1,9})?")
+_SUBMATCH = lazy_compile(r"%(\d)")
+_RANGE = lazy_compile(r"(\d*)-?(\d*)")
+_NUMERAL = lazy_compile(r"\d{1,9}(?:\.\d{1,9})?")
 _DURATIONS = ("years", "months", "weeks", "days", "hours", "minutes", "seconds")
 _COMPARISONS = {"eq": eq, "ne": ne, "lt": lt, "lte": le, "gt": gt, "gte": ge}
 

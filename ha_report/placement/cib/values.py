@@ -10,7 +10,7 @@ from datetime import datetime, timedelta, timezone
 from functools import lru_cache, reduce
 from typing import TYPE_CHECKING, Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -21,13 +21,13 @@ MOST_INSTANCES = 1000  # of a clone or bundle: each is an object, and people wri
 _TRUE = frozenset({"true", "on", "yes", "y", "1"})
 _FALSE = frozenset({"false", "off", "no", "n", "0"})
 _INFINITE = {"INFINITY": INFINITY, "+INFINITY": INFINITY, "-INFINITY": -INFINITY}
-_NUMBER = when_used(r"\s*([+-]?\d{1,18})")
-_INTERVAL = when_used(r"\s*(\d{1,12})\s*([a-zA-Z]*)")
-_ISO_DURATION = when_used(r"P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?")
+_NUMBER = lazy_compile(r"\s*([+-]?\d{1,18})")
+_INTERVAL = lazy_compile(r"\s*(\d{1,12})\s*([a-zA-Z]*)")
+_ISO_DURATION = lazy_compile(r"P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?")
 _UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "us": 0.001, "usec": 0.001}
 _UNITS_MS |= {"m": 60_000, "min": 60_000, "h": 3_600_000, "hr": 3_600_000, "d": 86_400_000}
-_ORDINAL = when_used(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
-_DIGITS = when_used(r"(\d+)")
+_ORDINAL = lazy_compile(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
+_DIGITS = lazy_compile(r"(\d+)")
 
 
 class CibValue(str):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.cluster_config.constraint_graph import (
     MINUS_INFINITY,
@@ -27,11 +27,11 @@ from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
-_EXPRESSION = when_used(
+_EXPRESSION = lazy_compile(
     r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"
     r"(?:(?P<type>integer|number|string|version)[: ]\s*)?'?(?P<value>[\w.-]+)"
 )
-_AND_OPERATOR = when_used(r"\band\b|boolean-op=and")
+_AND_OPERATOR = lazy_compile(r"\band\b|boolean-op=and")
 
 
 def not_listed(incident: Incident) -> list[str]:

@@ -4,26 +4,26 @@ import html
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
-from parsers.text.forms.model import Form, Lines, NumberedLine, changing
+from ha_report.files.safe_regex import lazy_compile
+from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 
 _SINGLE, _DOUBLE = "‘’‚‛´", "“”„‟"
 _SPACES = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
-_WITHOUT_WIDTH = "\u200b\u200c\u200d\u2060\ufeff\u00ad"
-_PLAIN_SPACES = str.maketrans(dict.fromkeys(_SPACES, " ") | dict.fromkeys(_WITHOUT_WIDTH, ""))
+_ZERO_WIDTH = "\u200b\u200c\u200d\u2060\ufeff\u00ad"
+_PLAIN_SPACES = str.maketrans(dict.fromkeys(_SPACES, " ") | dict.fromkeys(_ZERO_WIDTH, ""))
 _PLAIN_QUOTES = str.maketrans(
     dict.fromkeys(_SINGLE, "'") | dict.fromkeys(_DOUBLE, '"') | {"–": "-", "—": "--", "…": "..."}
 )
-_UNUSUAL_SPACE = when_used(f"[{_SPACES}{_WITHOUT_WIDTH}]")
-_TYPOGRAPHIC = ((when_used(f"[{_SINGLE}]"), "'"), (when_used(f"[{_DOUBLE}]"), '"'))
-_REFERENCE = when_used(r"&(?:amp;){0,3}(?:lt|gt|quot|apos|nbsp|#39|#x27|#34|#x22|#60|#62);", re.IGNORECASE)
+_UNUSUAL_SPACE = lazy_compile(f"[{_SPACES}{_ZERO_WIDTH}]")
+_TYPOGRAPHIC = ((lazy_compile(f"[{_SINGLE}]"), "'"), (lazy_compile(f"[{_DOUBLE}]"), '"'))
+_REFERENCE = lazy_compile(r"&(?:amp;){0,3}(?:lt|gt|quot|apos|nbsp|#39|#x27|#34|#x22|#60|#62);", re.IGNORECASE)
 # UTF-8 that was read as Windows-1252 and saved: "Â " for a non-breaking space, "â€™" for an apostrophe.
-_MISREAD = when_used("[Â-ô][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}")
-_BULLET = when_used(r"^([ \t]*)[o§▪◦‣\uf0b7\uf0a7][ \t]+(?=[\w])", re.MULTILINE)
-_SEARCHED, _FEWEST_BULLETS = 20_000, 3
-_ESCAPED_BULLET = when_used(r"^ *\\\* ", re.MULTILINE)
-_MARKDOWN_ESCAPE = when_used(r"\\([*_\[\]'\"<>~#|`()!.-])")
-_MOST_LINES, _FEWEST_ESCAPED = 2, 3
+_MOJIBAKE = lazy_compile("[Â-ô][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}")
+_BULLET = lazy_compile(r"^([ \t]*)[o§▪◦‣\uf0b7\uf0a7][ \t]+(?=[\w])", re.MULTILINE)
+_SEARCHED, _MIN_BULLETS = 20_000, 3
+_ESCAPED_BULLET = lazy_compile(r"^ *\\\* ", re.MULTILINE)
+_MARKDOWN_ESCAPE = lazy_compile(r"\\([*_\[\]'\"<>~#|`()!.-])")
+_MAX_LINES, _MIN_ESCAPED = 2, 3
 _ESCAPED = (("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\r", ""))
 
 
@@ -42,7 +42,7 @@ def _unescaped(text: str) -> str:
     return text
 
 
-def _as_saved(found: re.Match[str]) -> str:
+def _repair_mojibake(found: re.Match[str]) -> str:
     """Repair UTF-8 that was decoded as Windows-1252; return the match unchanged if that fails."""
     try:
         return found[0].encode("cp1252").decode("utf-8")
@@ -50,8 +50,8 @@ def _as_saved(found: re.Match[str]) -> str:
         return found[0]
 
 
-def _has_misread(head: str) -> bool:
-    return not head.isascii() and any(_as_saved(found) != found[0] for found in _MISREAD.finditer(head))
+def _has_mojibake(head: str) -> bool:
+    return not head.isascii() and any(_repair_mojibake(found) != found[0] for found in _MOJIBAKE.finditer(head))
 
 
 def _has_typographic_quotes(head: str) -> bool:
@@ -67,12 +67,12 @@ def _has_other_bullets(head: str) -> bool:
     """Return whether a list has the bullets of an office program: "o" on its second level."""
     if head.isascii() and not any(bullet in head for bullet in (" o ", "\no ", "o\t")):
         return False
-    return len(_BULLET.findall(head, 0, _SEARCHED)) >= _FEWEST_BULLETS and "\n  * " not in head
+    return len(_BULLET.findall(head, 0, _SEARCHED)) >= _MIN_BULLETS and "\n  * " not in head
 
 
 def _has_markdown_escapes(head: str) -> bool:
     """Return whether a list has a backslash before its bullets, as converters to Markdown write it."""
-    return "\\*" in head and len(_ESCAPED_BULLET.findall(head, 0, _SEARCHED)) >= _FEWEST_BULLETS
+    return "\\*" in head and len(_ESCAPED_BULLET.findall(head, 0, _SEARCHED)) >= _MIN_BULLETS
 
 
 def _split_at_separators(lines: Lines) -> Iterator[NumberedLine]:
@@ -82,27 +82,29 @@ def _split_at_separators(lines: Lines) -> Iterator[NumberedLine]:
 LINE_SEPARATORS = Form(
     "text with Unicode's line separators", lambda head: "\u2028" in head or "\u2029" in head, _split_at_separators
 )
-BULLETS = Form("a list from a word processor", _has_other_bullets, changing(lambda text: _BULLET.sub(r"\1* ", text)))
+BULLETS = Form("a list from a word processor", _has_other_bullets, per_line(lambda text: _BULLET.sub(r"\1* ", text)))
 MARKDOWN_ESCAPES = Form(
-    "text with Markdown escapes", _has_markdown_escapes, changing(lambda text: _MARKDOWN_ESCAPE.sub(r"\1", text))
+    "text with Markdown escapes", _has_markdown_escapes, per_line(lambda text: _MARKDOWN_ESCAPE.sub(r"\1", text))
 )
 REFERENCES = Form(
     "text with HTML escapes",
     _has_references,
-    changing(lambda text: html.unescape(_unescaped(text)) if "&" in text else text),
+    per_line(lambda text: html.unescape(_unescaped(text)) if "&" in text else text),
 )
-MISREAD = Form("text in a misread encoding", _has_misread, changing(lambda text: _MISREAD.sub(_as_saved, text)))
+MISREAD = Form(
+    "text in a misread encoding", _has_mojibake, per_line(lambda text: _MOJIBAKE.sub(_repair_mojibake, text))
+)
 TYPOGRAPHIC_QUOTES = Form(
-    "text with typographic quotes", _has_typographic_quotes, changing(lambda text: text.translate(_PLAIN_QUOTES))
+    "text with typographic quotes", _has_typographic_quotes, per_line(lambda text: text.translate(_PLAIN_QUOTES))
 )
 UNUSUAL_SPACES = Form(
-    "text with non-breaking spaces", _has_unusual_spaces, changing(lambda text: text.translate(_PLAIN_SPACES))
+    "text with non-breaking spaces", _has_unusual_spaces, per_line(lambda text: text.translate(_PLAIN_SPACES))
 )
 
 
 def _is_escaped(head: str) -> bool:
     r"""Return whether a program made one line of a text, by printing "\n" for each newline."""
-    return head.count("\\n") >= _FEWEST_ESCAPED and head.rstrip().count("\n") < _MOST_LINES
+    return head.count("\\n") >= _MIN_ESCAPED and head.rstrip().count("\n") < _MAX_LINES
 
 
 def _with_newlines(lines: Lines) -> Iterator[NumberedLine]:

@@ -14,10 +14,10 @@ from typing import IO, NamedTuple
 from ha_report.incident.tolerances import VIEWER_LAG_S
 from parsers.logs.clock import DAY, LineTime, in_nearest_year, timed_lines, zone_difference_s
 from parsers.text.forms.model import Lines, NumberedLine
-from parsers.text.written_times import WrittenTime, readings_of
+from parsers.text.written_times import WrittenTime, interpretations_of
 
 _IN_MEMORY = 16 << 20  # bytes; more are spooled to a file
-_MOSTLY = 4  # a direction dominates if it has this many times as many steps as the other
+_DOMINANCE = 4  # a direction dominates if it has this many times as many steps as the other
 
 
 class Entry(NamedTuple):
@@ -38,10 +38,10 @@ class Export(NamedTuple):
     """An export format of a log viewer."""
 
     name: str
-    has_sign: Callable[[str], bool]  # whether the beginning of a text has this form
+    detect: Callable[[str], bool]  # whether the beginning of a text has this form
     entries: Callable[[Lines], Iterable[Entry]]
-    of_any_size: bool = True
-    of_viewer: bool = True  # order and zone are the viewer's, not those in which the lines were written
+    any_size: bool = True
+    from_viewer: bool = True  # order and zone are the viewer's, not those in which the lines were written
 
 
 class ExportFacts:
@@ -51,11 +51,13 @@ class ExportFacts:
         self.dates: list[int] = []  # of lines that have no year themselves, naive
         self.offsets: list[int] = []  # of lines that have no zone themselves, seconds east of UTC
         self.has_viewer_times = False  # the lines got their times from the viewer, in its zone
-        self.two_ways: tuple[str, str] | None = None  # a date whose day and month may be swapped, and how it was read
+        self.ambiguous_date: tuple[str, str] | None = (
+            None  # a date whose day and month may be swapped, and how it was read
+        )
         self.damage: str | None = None
 
 
-def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool = True) -> Iterator[NumberedLine]:
+def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, from_viewer: bool = True) -> Iterator[NumberedLine]:
     """Yield the log lines of an export, oldest first, and record its date and zone clues in `facts`."""
     with SpooledTemporaryFile(_IN_MEMORY) as file:
         spool = _Spool(file)
@@ -65,9 +67,9 @@ def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool =
         except DamagedExportError as damage:
             facts.damage = str(damage)
         reading = spool.finish(facts)
-        facts.has_viewer_times |= of_viewer and spool.has_headers
+        facts.has_viewer_times |= from_viewer and spool.has_headers
         times = spool.times[reading]
-        order = _order(times, spool.example) if of_viewer else range(len(times))
+        order = _order(times, spool.example) if from_viewer else range(len(times))
         for group in (0, *(number + 1 for number in order)):
             yield from ((line_number, texts[reading]) for line_number, *texts in spool.group(group))
 
@@ -91,7 +93,7 @@ class _Spool:
 
     def add(self, entry: Entry) -> None:
         """Add the next entry."""
-        readings = readings_of(entry.time, entry.zone) if entry.time else ()
+        readings = interpretations_of(entry.time, entry.zone) if entry.time else ()
         if not readings:
             self._group.append((entry.line_number, entry.text, entry.text))
             return
@@ -133,7 +135,7 @@ class _Spool:
         spans = [max(times) - min(times) for times in self.times]  # the wrong reading stretches days into months
         reading = int(spans[1] < spans[0])
         if self.has_headers:
-            facts.two_ways = written, readings[reading].text.partition("T")[0]
+            facts.ambiguous_date = written, readings[reading].text.partition("T")[0]
         return reading
 
     def group(self, number: int) -> list[tuple[int, str, str]]:
@@ -148,10 +150,10 @@ def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
     forward = sum(earlier < later for earlier, later in pairwise(times))
     back = sum(earlier > later for earlier, later in pairwise(times))
     numbers = range(len(times))
-    if example is None or forward >= back * _MOSTLY:  # a few backward steps are clock adjustments
+    if example is None or forward >= back * _DOMINANCE:  # a few backward steps are clock adjustments
         return numbers
     numbers = numbers[::-1] if back >= forward else numbers
-    is_ordered = not example.moment.absolute and back >= forward * _MOSTLY
+    is_ordered = not example.moment.absolute and back >= forward * _DOMINANCE
     return numbers if is_ordered or not example.moment.dated else sorted(numbers, key=times.__getitem__)
 
 

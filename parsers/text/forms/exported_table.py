@@ -6,7 +6,7 @@ from functools import lru_cache
 from html import unescape
 from itertools import chain, dropwhile, islice
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
@@ -14,14 +14,16 @@ from parsers.text.forms.model import Lines
 
 _DELIMITERS = ",;\t|"
 _LONGEST_HEADER = 4096  # characters; longer lines are data
-_ROWS = 30  # examined to identify unnamed columns
+_SAMPLE_ROWS = 30  # examined to identify unnamed columns
 _HEADINGS = 4  # lines that may appear above the rows: Grafana lists labels and limits there
 _FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
 
-_PAIR = when_used(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
+_PAIR = lazy_compile(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
 # Splunk's XML, as the tests of its SDKs have it: <result><field k='host'><value><text>node02</text></value></field>...
-_RESULTS = when_used(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
-_XML_PART = when_used(r"""<field k=['"](?P<name>[^'"<>]*)['"]>|(?P<end></(?:field|result)>)|<[^<>]*>|(?P<text>[^<]+)""")
+_RESULTS = lazy_compile(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
+_XML_PART = lazy_compile(
+    r"""<field k=['"](?P<name>[^'"<>]*)['"]>|(?P<end></(?:field|result)>)|<[^<>]*>|(?P<text>[^<]+)"""
+)
 
 
 def _by_names(lines: list[str]) -> tuple[str, Columns] | None:
@@ -59,7 +61,7 @@ def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
 
 @lru_cache(maxsize=4)
 def _layout(head: str) -> tuple[str, Columns] | None:
-    lines = [line for line in head[: 1 << 15].split("\n") if not _is_frame(line)][:_ROWS]
+    lines = [line for line in head[: 1 << 15].split("\n") if not _is_frame(line)][:_SAMPLE_ROWS]
     if not lines:
         return None
     return _by_names(lines) or _by_cells(lines, head)
@@ -72,7 +74,7 @@ def _is_frame(line: str) -> bool:
 def _from_table(lines: Lines) -> Iterator[Entry]:
     """Yield the rows of a table; a quoted cell may have several lines."""
     rest = (line for line in lines if not _is_frame(line[1]))
-    first = list(islice(rest, _ROWS))
+    first = list(islice(rest, _SAMPLE_ROWS))
     layout = _layout("\n".join(text for _, text in first))
     if layout is None:
         yield from (Entry(*line) for line in chain(first, rest))

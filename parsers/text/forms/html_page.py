@@ -4,20 +4,20 @@ import re
 from collections.abc import Iterator
 from html import escape
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.recognise import xml_format
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
-_PAGE = when_used(
+_PAGE = lazy_compile(
     r"\s*(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|body|div|p|pre|span|table|br|meta|code|font)\b",
     re.IGNORECASE | re.DOTALL,
 )
-_XML = when_used(r"<(?:\?xml|[a-z][\w:-]{0,40}>)")
-_CDATA = when_used(r"<!\[CDATA\[(.*?)\]\]>", re.DOTALL)
-_TAG = when_used(r"<(?:p|br|div|pre|code)\b[^<>]{0,200}>", re.IGNORECASE)
+_XML = lazy_compile(r"<(?:\?xml|[a-z][\w:-]{0,40}>)")
+_CDATA = lazy_compile(r"<!\[CDATA\[(.*?)\]\]>", re.DOTALL)
+_TAG = lazy_compile(r"<(?:p|br|div|pre|code)\b[^<>]{0,200}>", re.IGNORECASE)
 
 
-def _shown(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
+def _visible_lines(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
     """Return the visible lines of a page, with their original line numbers from `lines`."""
     from parsers.text.forms.page_text import shown_lines  # noqa: PLC0415 - few inputs are pages
 
@@ -26,7 +26,7 @@ def _shown(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
 
 def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
-    return iter(_shown(raw, joined(raw)))
+    return iter(_visible_lines(raw, joined(raw)))
 
 
 def _is_xml_page(head: str) -> bool:
@@ -38,7 +38,7 @@ def _is_xml_page(head: str) -> bool:
 def _texts_of_xml(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the text in an XML document of a ticket system; the description in it may be a page itself."""
     raw = list(lines)
-    texts = _shown(raw, _CDATA.sub(lambda found: escape(found[1]), joined(raw)))
+    texts = _visible_lines(raw, _CDATA.sub(lambda found: escape(found[1]), joined(raw)))
     return _texts_of(texts) if any(_TAG.search(text) for _, text in texts) else iter(texts)
 
 

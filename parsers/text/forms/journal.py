@@ -9,17 +9,17 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.log_line import iso_time, journal_line
-from parsers.text.forms.model import Form, Lines, NumberedLine, changing
+from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 
-_JSON = when_used(r'^(?:\x1e|data: )?\{(?:[^\n]*|\n\s*)"(?:__REALTIME_TIMESTAMP|__CURSOR)"', re.MULTILINE)
-_EXPORT = when_used(r"^__REALTIME_TIMESTAMP=\d+\r?$", re.MULTILINE)
-_FIELD = when_used(r"([A-Z_][A-Z0-9_]*)(?:=(.*))?", re.DOTALL)
-_VERBOSE = when_used(r"[^\W\d_]{1,4}\.? \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \S+ \[s=[^\]]*;t=([0-9a-f]+);[^\]]*\]")
-_UNIX = when_used(r"(\d{10})\.(\d{6})(?= \S+ \S)")
+_JSON = lazy_compile(r'^(?:\x1e|data: )?\{(?:[^\n]*|\n\s*)"(?:__REALTIME_TIMESTAMP|__CURSOR)"', re.MULTILINE)
+_EXPORT = lazy_compile(r"^__REALTIME_TIMESTAMP=\d+\r?$", re.MULTILINE)
+_FIELD = lazy_compile(r"([A-Z_][A-Z0-9_]*)(?:=(.*))?", re.DOTALL)
+_VERBOSE = lazy_compile(r"[^\W\d_]{1,4}\.? \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \S+ \[s=[^\]]*;t=([0-9a-f]+);[^\]]*\]")
+_UNIX = lazy_compile(r"(\d{10})\.(\d{6})(?= \S+ \S)")
 _LENGTH_BYTES = 8  # of the little-endian number before a binary value
-_MOST_LINES = 10_000  # of one entry
+_MAX_LINES = 10_000  # of one entry
 
 
 def _from_json(lines: Lines) -> Iterator[NumberedLine]:
@@ -31,7 +31,7 @@ def _from_json(lines: Lines) -> Iterator[NumberedLine]:
             yield number, raw
             continue
         entry.append((number, text))
-        if (len(entry) == 1 and len(text) > 1) or text.startswith("}") or len(entry) > _MOST_LINES:
+        if (len(entry) == 1 and len(text) > 1) or text.startswith("}") or len(entry) > _MAX_LINES:
             yield from _json_entry(entry)
             entry = []
     yield from entry
@@ -129,8 +129,8 @@ def _is_unix(head: str) -> bool:
 
 
 JOURNAL_FORMS = (
-    Form("journal-json", _is_json, _from_json, of_any_size=True),
-    Form("journal-export", _is_export, _from_export, of_any_size=True),
-    Form("journal-verbose", _is_verbose, _from_verbose, of_any_size=True),
-    Form("journal-short-unix", _is_unix, changing(_with_iso_time), of_any_size=True),
+    Form("journal-json", _is_json, _from_json, any_size=True),
+    Form("journal-export", _is_export, _from_export, any_size=True),
+    Form("journal-verbose", _is_verbose, _from_verbose, any_size=True),
+    Form("journal-short-unix", _is_unix, per_line(_with_iso_time), any_size=True),
 )

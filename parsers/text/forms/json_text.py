@@ -11,29 +11,29 @@ from collections.abc import Iterator, Mapping
 from itertools import accumulate, islice
 from typing import Any
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import is_known
-from parsers.text.forms.log_columns import columns_by_name, is_line, row_entry
+from parsers.text.forms.log_columns import columns_by_name, is_complete_log_line, row_entry
 from parsers.text.forms.log_line import journal_line
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
-_BEGIN = when_used(r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]")  # Ansible prints `ok: [node02] => {`
-_ANSIBLE = when_used(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")
-_NEXT = when_used(r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))')  # an object, a string or a row
-_COLON = when_used(r"\s{0,200}:\s{0,200}")
+_BEGIN = lazy_compile(r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]")  # Ansible prints `ok: [node02] => {`
+_ANSIBLE = lazy_compile(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")
+_NEXT = lazy_compile(r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))')  # an object, a string or a row
+_COLON = lazy_compile(r"\s{0,200}:\s{0,200}")
 _HEADINGS = ("columns", "fields", "stream")  # keys whose values describe the rows that follow
-_LONGEST = (1 << 12, 1 << 18)  # typical and maximum length of an entry; anything longer is a container
-_MOST_VAIN = 20_000  # consecutive values without log text, after which the search ends
-_MOST = 0.5  # of a document must be command output
-_FEWEST = 3  # lines of a log; a program may quote one
-_SHOWN = 50  # lines of a document that show whether it contains a log
-_RECORDING = when_used(r'\{"version": ?[123], .*"(?:width|term)":')
+_ENTRY_LENGTHS = (1 << 12, 1 << 18)  # typical and maximum length of an entry; anything longer is a container
+_MAX_MISSES = 20_000  # consecutive values without log text, after which the search ends
+_MIN_OUTPUT_SHARE = 0.5  # of a document must be command output
+_MIN_LINES = 3  # lines of a log; a program may quote one
+_SAMPLE_LINES = 50  # lines of a document that show whether it contains a log
+_RECORDING = lazy_compile(r'\{"version": ?[123], .*"(?:width|term)":')
 _DECODER = json.JSONDecoder(strict=False)
 
 
-def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
+def _decode_at(text: str, begin: int = 0) -> tuple[Any, int] | None:
     """Decode the JSON value at `begin`; return it with its end offset, or None if it is damaged."""
     try:
         return _DECODER.raw_decode(text, begin)
@@ -43,8 +43,8 @@ def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
 
 def _short_value(text: str, begin: int) -> tuple[Any, int]:
     """Decode the object or list at `begin` and return it with its end; the value is None if it is too long."""
-    for size in _LONGEST:
-        if found := _object(text[begin : begin + size]):
+    for size in _ENTRY_LENGTHS:
+        if found := _decode_at(text[begin : begin + size]):
             return found[0], begin + found[1]
     return None, begin + 1
 
@@ -56,27 +56,27 @@ def _entry(line_number: int, value: Any) -> Entry | None:
     if "MESSAGE" in value and "__REALTIME_TIMESTAMP" in value:
         return Entry(line_number, journal_line({name: value_text(item) for name, item in value.items()}))
     try:
-        fields = _flat(value.get("_source") or value.get("result") or value)
+        fields = _flatten(value.get("_source") or value.get("result") or value)
     except RecursionError:
         return None
     columns, cells = columns_by_name(fields), list(fields.values())
     message = cells[columns.message] if columns else None
     if columns is None or not isinstance(message, str):
         return None
-    has_source = columns.host is not None or columns.program is not None or is_line(message)
+    has_source = columns.host is not None or columns.program is not None or is_complete_log_line(message)
     return (
         row_entry(line_number, ["" if cell is None else str(cell) for cell in cells], columns) if has_source else None
     )
 
 
-def _flat(entry: Any, name: str = "") -> dict[str, Any]:
+def _flatten(entry: Any, name: str = "") -> dict[str, Any]:
     """Flatten nested objects into dotted names such as "host.name"."""
     if not isinstance(entry, Mapping):
         return {name: entry[0] if isinstance(entry, list) and len(entry) == 1 else entry}
     return {
         inner: value
         for key, item in entry.items()
-        for inner, value in _flat(item, f"{name}.{key}" if name else str(key)).items()
+        for inner, value in _flatten(item, f"{name}.{key}" if name else str(key)).items()
     }
 
 
@@ -94,14 +94,14 @@ def _named(row: Any, heading: Any) -> Any:
 
 
 def _json_entry(line_number: int, text: str) -> Entry | None:
-    found = _object(text.lstrip()) if text.lstrip().startswith("{") else None
+    found = _decode_at(text.lstrip()) if text.lstrip().startswith("{") else None
     return found and _entry(line_number, found[0])
 
 
 def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
     """Yield (entry, is_log_entry) for the texts in a possibly truncated document; `line_number` holds a character offset."""
     offset, misses, heading, printed = 0, 0, None, set[str]()
-    while (found := _NEXT.search(text, offset)) and misses < _MOST_VAIN:
+    while (found := _NEXT.search(text, offset)) and misses < _MAX_MISSES:
         offset, misses = found.start(), misses + 1
         if found[0] != '"':
             value, end = _short_value(text, offset)
@@ -110,9 +110,9 @@ def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
                 misses = 0
             offset = end if entry else offset + 1
             continue
-        value, end = _object(text, offset) or (None, offset + 1)
+        value, end = _decode_at(text, offset) or (None, offset + 1)
         if value is None:  # cut off within the string
-            value, end = (_object(text[offset:].rstrip("\\") + '"') or ("", 0))[0], len(text)
+            value, end = (_decode_at(text[offset:].rstrip("\\") + '"') or ("", 0))[0], len(text)
         lines = value.split("\n")
         if colon := _COLON.match(text, end):
             if value in _HEADINGS:
@@ -135,16 +135,16 @@ def _is_item(text: str, offset: int) -> bool:
 def _is_document(head: str) -> bool:
     if not (_BEGIN.match(head) or _ANSIBLE.match(head)) or is_known(head):
         return False
-    texts = list(islice(_texts_of(head), _SHOWN))
+    texts = list(islice(_texts_of(head), _SAMPLE_LINES))
     entries = [entry for entry, is_entry in texts if is_entry]
     shown = entries or [entry for entry, _ in texts]
-    if len(shown) < _FEWEST:
+    if len(shown) < _MIN_LINES:
         return False
     lines = joined(log_lines(shown, ExportFacts()))
     # A program may quote some lines of a log among values of its own.
-    return (bool(entries) or len(lines) > min(shown[-1].line_number + len(lines), len(head)) * _MOST) and is_known(
-        lines
-    )
+    return (
+        bool(entries) or len(lines) > min(shown[-1].line_number + len(lines), len(head)) * _MIN_OUTPUT_SHARE
+    ) and is_known(lines)
 
 
 def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator[Entry]:
@@ -158,7 +158,7 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
 
 def _from_recording(lines: Lines) -> Iterator[NumberedLine]:
     """Yield what a terminal showed: each line of the file has a time, "o" and some output."""
-    events = ((number, (_object(text) or ("", 0))[0]) for number, text in lines if text.startswith("["))
+    events = ((number, (_decode_at(text) or ("", 0))[0]) for number, text in lines if text.startswith("["))
     return lines_in(((number, event[-1]) for number, event in events if _is_output(event)), "\n")
 
 
@@ -167,9 +167,7 @@ def _is_output(event: Any) -> bool:
 
 
 JSON_FORMS = (
-    Form(
-        "a recording of a terminal", lambda head: _RECORDING.match(head) is not None, _from_recording, of_any_size=True
-    ),
+    Form("a recording of a terminal", lambda head: _RECORDING.match(head) is not None, _from_recording, any_size=True),
     Export(
         "JSON of a log viewer",
         lambda head: head.lstrip().startswith("{") and _json_entry(1, head.lstrip().partition("\n")[0]) is not None,

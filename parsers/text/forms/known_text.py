@@ -3,13 +3,13 @@
 import re
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.recognise import text_format, xml_format
-from parsers.status.recognise import looks_like
+from parsers.status.recognise import looks_like_status
 from parsers.text.forms.log_line import is_log
 
 _ROOTS = ("?xml", "cib", "crm_mon", "pacemaker-result")
-XML_BEGIN = when_used(r"^[ \t\ufeff]*<(\?xml|cib|crm_mon|pacemaker-result)\b", re.MULTILINE)
+XML_BEGIN = lazy_compile(r"^[ \t\ufeff]*<(\?xml|cib|crm_mon|pacemaker-result)\b", re.MULTILINE)
 
 
 def xml_begin(text: str) -> re.Match[str] | None:
@@ -20,11 +20,11 @@ def xml_begin(text: str) -> re.Match[str] | None:
 @lru_cache(maxsize=16)
 def is_known(text: str) -> bool:
     """Return whether a text is a log, a status output or another document that has a reader."""
-    return xml_begin(text) is not None or xml_format(text) is not None or is_known_but_for_xml(text)
+    return xml_begin(text) is not None or xml_format(text) is not None or is_known_non_xml(text)
 
 
-def is_known_but_for_xml(text: str) -> bool:
+def is_known_non_xml(text: str) -> bool:
     """Return whether a text is a log, a status output or another document that is not XML."""
     if not text.isascii():
         text = text.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
-    return is_log(text) or text_format(text) is not None or looks_like(text)
+    return is_log(text) or text_format(text) is not None or looks_like_status(text)

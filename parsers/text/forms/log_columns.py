@@ -5,11 +5,11 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.forms.export import Entry
 from parsers.text.forms.log_line import syslog_header
-from parsers.text.written_times import readings_of
+from parsers.text.written_times import interpretations_of
 
 # Column and key names in lower case.  Dotted names are matched in full first, then by their last part.
 _MESSAGES = (
@@ -28,17 +28,17 @@ _PROGRAMS = (
     "syslog.appname", "log.syslog.appname", "processname", "syslogtag", "programname", "app-name",
 )  # fmt: skip
 _PIDS = ("process.pid", "pid", "process_id", "procid", "syslog_pid", "processid")
-_HEADER = when_used(
+_HEADER = lazy_compile(
     r"(?:<\d{1,3}>\d? ?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S*) \S"
 )
-_TAG = when_used(r"(?P<program>[\w./-]{1,60})(?:\([^()\s]{1,100}\))?(?:\[\d*\])?:?(?P<more> .*)?", re.DOTALL)
-_WORD = when_used(r"[\w.-]{1,253}")
+_TAG = lazy_compile(r"(?P<program>[\w./-]{1,60})(?:\([^()\s]{1,100}\))?(?:\[\d*\])?:?(?P<more> .*)?", re.DOTALL)
+_WORD = lazy_compile(r"[\w.-]{1,253}")
 # Priorities and facilities of syslog(3), which are not hosts.
 _SYSLOG_WORDS = frozenset(
     "emerg alert crit critical err error warn warning notice info debug kern user mail daemon auth syslog lpr news uucp cron authpriv ftp".split()
     + [f"local{number}" for number in range(8)]
 )
-_MOST = 0.6  # of a column's cells must match to identify it
+_MIN_SHARE = 0.6  # of a column's cells must match to identify it
 _BOM = "\ufeff"
 
 
@@ -91,9 +91,11 @@ def columns_by_content(rows: Sequence[Sequence[str]]) -> Columns | None:
     cells = [[row[index].strip() if index < len(row) else "" for row in rows] for index in range(width)]
 
     def find(test: Callable[[str], object], among: Iterable[int]) -> int | None:
-        return next((index for index in among if sum(map(bool, map(test, cells[index]))) > len(rows) * _MOST), None)
+        return next(
+            (index for index in among if sum(map(bool, map(test, cells[index]))) > len(rows) * _MIN_SHARE), None
+        )
 
-    time = find(readings_of, range(width))
+    time = find(interpretations_of, range(width))
     message = max(range(width), key=lambda index: sum(map(len, cells[index])), default=None)
     others = [index for index in range(width) if index not in (time, message)]
     program = find(_is_cluster_tag, others)
@@ -108,7 +110,7 @@ def _is_host(cell: str) -> bool:
 
 
 def _is_message(cell: str) -> bool:
-    return is_line(cell) or _is_cluster_tag(cell)
+    return is_complete_log_line(cell) or _is_cluster_tag(cell)
 
 
 def _is_cluster_tag(cell: str) -> bool:
@@ -122,7 +124,7 @@ def _tag(message: str) -> re.Match[str] | None:
     return found if found and found["more"] and message[: found.start("more")].endswith(":") else None
 
 
-def is_line(message: str) -> bool:
+def is_complete_log_line(message: str) -> bool:
     """Return whether a message is a whole line of a log, with its time."""
     return _HEADER.match(message) is not None
 
@@ -135,7 +137,7 @@ def row_entry(line_number: int, row: Sequence[str], columns: Columns) -> Entry:
     )
     if not message:
         return Entry(line_number, " ".join(filter(None, row)))
-    if is_line(message):
+    if is_complete_log_line(message):
         return Entry(line_number, message, time, None, columns.zone)
     if not program and (found := _tag(message)):
         program, message = message[: found.start("more")], found["more"].strip()

@@ -4,20 +4,20 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import instant
 from parsers.logs.line_headers import LineReader
 
 LEVELS = ("emerg", "alert", "crit", "error", "warning", "notice", "info", "debug")
-_HAS_LEVEL = when_used(r"\s*(?:\w+: )?\s*(?:" + "|".join(LEVELS) + r")\s*:", re.IGNORECASE)
+_HAS_LEVEL = lazy_compile(r"\s*(?:\w+: )?\s*(?:" + "|".join(LEVELS) + r")\s*:", re.IGNORECASE)
 
-_FIRST = 20  # lines that show whether a text is a log
+_SAMPLE_LINES = 20  # lines that show whether a text is a log
 _CATCH_ALL = ("unknown", "dated", "headless")
 
 
 def first_lines(head: str) -> list[str]:
     """Return the first lines of a text that are not empty."""
-    return [line for line in head[:20_000].split("\n") if line.strip()][:_FIRST]
+    return [line for line in head[:20_000].split("\n") if line.strip()][:_SAMPLE_LINES]
 
 
 @lru_cache(maxsize=16)

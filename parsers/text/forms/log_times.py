@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.tolerances import LOG_LINES_APART
 from parsers.logs.clock import timed_lines
 from parsers.logs.line_headers import LineReader
@@ -11,12 +11,12 @@ from parsers.text.forms.log_line import first_lines, is_log
 from parsers.text.forms.model import Lines, joined
 from parsers.text.written_times import split_time
 
-_CLOCK = when_used(r"\d:\d\d:\d\d")
-_FARTHEST = 50  # a timestamp must end within this many characters
-_FACILITY = when_used(r"(?<= )<?(?:kern|user|mail|daemon|auth|authpriv|syslog|cron|local\d)\.[a-z]{3,7}>? ")
-_TAG = when_used(r" [\w./()-]{1,100}\[\d+\]: ")  # of a line without a host
-_FEWEST_STEPS = 2  # backward steps; a single one is a clock adjustment
-_MOSTLY = 5  # times as many steps go back as forward
+_CLOCK = lazy_compile(r"\d:\d\d:\d\d")
+_TIMESTAMP_WIDTH = 50  # a timestamp must end within this many characters
+_FACILITY = lazy_compile(r"(?<= )<?(?:kern|user|mail|daemon|auth|authpriv|syslog|cron|local\d)\.[a-z]{3,7}>? ")
+_TAG = lazy_compile(r" [\w./()-]{1,100}\[\d+\]: ")  # of a line without a host
+_MIN_STEPS = 2  # backward steps; a single one is a clock adjustment
+_DOMINANCE = 5  # times as many steps go back as forward
 
 
 def _with_other_times(lines: Lines) -> Iterator[Entry]:
@@ -33,9 +33,9 @@ def _with_other_times(lines: Lines) -> Iterator[Entry]:
 def _is_other_time(head: str) -> bool:
     """Return whether most lines begin with a timestamp in a non-syslog format."""
     lines = first_lines(head)
-    if sum(_CLOCK.search(line, 0, _FARTHEST) is not None for line in lines) * 2 <= len(lines) or is_log(head):
+    if sum(_CLOCK.search(line, 0, _TIMESTAMP_WIDTH) is not None for line in lines) * 2 <= len(lines) or is_log(head):
         return False
-    return is_log(joined(log_lines(_with_other_times(enumerate(lines)), ExportFacts(), of_viewer=False)))
+    return is_log(joined(log_lines(_with_other_times(enumerate(lines)), ExportFacts(), from_viewer=False)))
 
 
 def _is_newest_first(head: str) -> bool:
@@ -46,9 +46,9 @@ def _is_newest_first(head: str) -> bool:
     for step_us in _steps(head):
         forward += step_us > 0
         back += [-step_us] if step_us < 0 else []
-        if forward > len(back) + _FEWEST_STEPS:
+        if forward > len(back) + _MIN_STEPS:
             return False
-    return len(back) >= max(_FEWEST_STEPS, forward * _MOSTLY) and min(back) <= LOG_LINES_APART
+    return len(back) >= max(_MIN_STEPS, forward * _DOMINANCE) and min(back) <= LOG_LINES_APART
 
 
 def _steps(head: str) -> Iterator[int]:
@@ -59,12 +59,12 @@ def _steps(head: str) -> Iterator[int]:
         latest[header.host] = moment.time_us
 
 
-def _with_own_times(lines: Lines) -> Iterator[Entry]:
+def _timed_entries(lines: Lines) -> Iterator[Entry]:
     reader = LineReader()
     for number, text in lines:
         _, second, fraction, _ = reader.split(text)
         yield Entry(number, text, f"{second}.{fraction or 0}" if second else "")
 
 
-OTHER_TIMES = Export("lines with times in another form", _is_other_time, _with_other_times, of_viewer=False)
-NEWEST_FIRST = Export("a log with the newest line first", _is_newest_first, _with_own_times)
+OTHER_TIMES = Export("lines with times in another form", _is_other_time, _with_other_times, from_viewer=False)
+NEWEST_FIRST = Export("a log with the newest line first", _is_newest_first, _timed_entries)

@@ -11,24 +11,24 @@ from io import BytesIO
 from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
-from ha_report.files.compression import DAMAGE, compression_of, decompressed
-from ha_report.files.safe_regex import when_used
-from parsers.recognise import HEAD, foreign_kind, is_binary
+from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
+from ha_report.files.safe_regex import lazy_compile
+from parsers.recognise import HEAD, describe_unsupported, is_binary
 from parsers.text.encodings import encoding_of
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
 if TYPE_CHECKING:
     from email.message import Message
 
-_HEADERS = when_used(r"\s*(?:From .*\n)?(?:[A-Za-z][\w-]*:.*\n(?:[ \t]+\S.*\n)*){2,}")
-_ENCODED = when_used(
+_HEADERS = lazy_compile(r"\s*(?:From .*\n)?(?:[A-Za-z][\w-]*:.*\n(?:[ \t]+\S.*\n)*){2,}")
+_ENCODED = lazy_compile(
     r"^content-(?:transfer-encoding|type): *(?:base64|quoted-printable|multipart/|text/)", re.IGNORECASE | re.MULTILINE
 )
 
-_UU_BEGIN = when_used(r"^begin [0-7]{3,4} \S.*$", re.MULTILINE)
-_QUOTED = when_used(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that continues
-_NOT_QUOTED = when_used(r"=(?![0-9A-F]{2}|\r?$)", re.MULTILINE)
-_LARGEST = 64 << 20  # bytes of an attached file that are read
+_UU_BEGIN = lazy_compile(r"^begin [0-7]{3,4} \S.*$", re.MULTILINE)
+_QUOTED = lazy_compile(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that continues
+_NOT_QUOTED = lazy_compile(r"=(?![0-9A-F]{2}|\r?$)", re.MULTILINE)
+_MAX_ATTACHMENT_BYTES = 64 << 20  # bytes of an attached file that are read
 
 
 def _is_mail(head: str) -> bool:
@@ -71,10 +71,10 @@ def _attached_text(part: Message) -> list[str]:
     if not isinstance(data, bytes):
         return []
     if compression_of(data):
-        with suppress(*DAMAGE), decompressed(BytesIO(data)) as file:
-            data = file.read(_LARGEST)
+        with suppress(*DECOMPRESSION_ERRORS), decompressed(BytesIO(data)) as file:
+            data = file.read(_MAX_ATTACHMENT_BYTES)
     encoding = encoding_of(data[:HEAD])
-    if encoding is None and (foreign_kind(data) or is_binary(data)):
+    if encoding is None and (describe_unsupported(data) or is_binary(data)):
         return []
     return data.decode(encoding or "utf-8", "replace").replace("\r\n", "\n").split("\n")
 

@@ -11,9 +11,9 @@ class Form(NamedTuple):
     """A change that a program makes to text when it saves, sends or shows it."""
 
     name: str  # for people, as in "saved as NAME"
-    has_sign: Callable[[str], bool]  # whether the beginning of a text has this form
+    detect: Callable[[str], bool]  # whether the beginning of a text has this form
     undo: Callable[[Lines], Iterator[NumberedLine]]
-    of_any_size: bool = False  # also for files that are too large to be pasted
+    any_size: bool = False  # also for files that are too large to be pasted
 
 
 def numbered(text: str) -> Iterator[NumberedLine]:
@@ -41,7 +41,7 @@ def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[
         yield first_number, empty.join(pending)
 
 
-def changing(change: Callable[[str], str]) -> Callable[[Lines], Iterator[NumberedLine]]:
+def per_line(change: Callable[[str], str]) -> Callable[[Lines], Iterator[NumberedLine]]:
     """Return an `undo` function that applies `change` to each line."""
 
     def undo(lines: Lines) -> Iterator[NumberedLine]:

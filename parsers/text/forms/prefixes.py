@@ -6,16 +6,16 @@ from functools import lru_cache
 from itertools import chain, islice, takewhile
 from textwrap import dedent
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
-_LINES = 200  # examined to detect a prefix
-_MOST = 0.9  # of them must have it, which allows for a heading
+_SAMPLE_LINES = 200  # examined to detect a prefix
+_MIN_SHARE = 0.9  # of them must have it, which allows for a heading
 _HEADINGS = 4  # lines that may appear above a text whose prefix is not known
 _CLOCK = r"\d{1,2}:\d\d:\d\d(?:[.,:]\d{1,9})?"
 _PREFIXES = tuple(
-    when_used(prefix)
+    lazy_compile(prefix)
     for prefix in (
         # Tera Term, SecureCRT, MobaXterm, iTerm, `ts`: with or without a date, in brackets or not.
         rf"\[[^\]\[]{{0,30}}{_CLOCK}[^\]\[]{{0,12}}\](?:[ \t]|$)",
@@ -30,45 +30,46 @@ _PREFIXES = tuple(
     )
 )
 # Where the header of a log may begin: at a month or a year, with a time after it.
-_TIME = when_used(r"(?<![^\W_])(?:[^\W\d_]{3,6}\.? {1,2}\d{1,2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])\d\d:\d\d:\d\d")
-_TOKEN = when_used(r"[ \t]*\d+|\D", re.DOTALL)
-_LONGEST = 200  # characters of a prefix
+_TIME = lazy_compile(r"(?<![^\W_])(?:[^\W\d_]{3,6}\.? {1,2}\d{1,2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])\d\d:\d\d:\d\d")
+_TOKEN = lazy_compile(r"[ \t]*\d+|\D", re.DOTALL)
+_MAX_PREFIX_LENGTH = 200  # characters of a prefix
 
-_Cut = Callable[[str], str]  # returns a line without its prefix
+_Stripper = Callable[[str], str]  # returns a line without its prefix
 _INDENTS = ("    ", "\t")  # of a code block in Markdown
 
 
 @lru_cache(maxsize=16)
-def _cut_of(head: str) -> _Cut | None:
+def _prefix_stripper(head: str) -> _Stripper | None:
     """Return a function that strips the prefix that makes a text unrecognisable; None if there is no such prefix."""
     if is_known(head):
         return None
-    lines = [line for line in head.split("\n")[:_LINES] if line.strip()]
+    lines = [line for line in head.split("\n")[:_SAMPLE_LINES] if line.strip()]
     return next(
-        (strip_prefix for strip_prefix in _possible_cuts(lines) if is_known("\n".join(map(strip_prefix, lines)))), None
+        (strip_prefix for strip_prefix in _candidate_strippers(lines) if is_known("\n".join(map(strip_prefix, lines)))),
+        None,
     )
 
 
-def _possible_cuts(lines: Sequence[str]) -> Iterator[_Cut]:
+def _candidate_strippers(lines: Sequence[str]) -> Iterator[_Stripper]:
     for prefix in _PREFIXES:
-        if lines and sum(prefix.match(line) is not None for line in lines) >= len(lines) * _MOST:
-            yield _without(prefix)
-    yield from (_from_time(0), _from_time(1))
+        if lines and sum(prefix.match(line) is not None for line in lines) >= len(lines) * _MIN_SHARE:
+            yield _regex_stripper(prefix)
+    yield from (_timestamp_stripper(0), _timestamp_stripper(1))
     for headings in range(min(_HEADINGS, len(lines) - 1)):
         common = _common_prefix(lines[headings:])
         if common:
-            yield _without(common)
+            yield _regex_stripper(common)
 
 
-def _without(prefix: re.Pattern[str]) -> _Cut:
+def _regex_stripper(prefix: re.Pattern[str]) -> _Stripper:
     return lambda line: prefix.sub("", line, count=1)
 
 
-def _from_time(number: int) -> _Cut:
+def _timestamp_stripper(number: int) -> _Stripper:
     """Return a function that strips everything before a line's timestamp with index `number`."""
 
     def strip_prefix(line: str) -> str:
-        found = next(islice(_TIME.finditer(line, 0, _LONGEST), number, None), None)
+        found = next(islice(_TIME.finditer(line, 0, _MAX_PREFIX_LENGTH), number, None), None)
         return line[found.start() :] if found else line
 
     return strip_prefix
@@ -76,13 +77,13 @@ def _from_time(number: int) -> _Cut:
 
 def _common_prefix(lines: Sequence[str]) -> re.Pattern[str] | None:
     """Return a regex for the lines' common prefix, in which numbers may vary; None if it is blank."""
-    common = _TOKEN.findall(lines[0][:_LONGEST])
+    common = _TOKEN.findall(lines[0][:_MAX_PREFIX_LENGTH])
     for line in lines[1:]:
-        pairs = zip(common, (token[0] for token in _TOKEN.finditer(line, 0, _LONGEST)), strict=False)
+        pairs = zip(common, (token[0] for token in _TOKEN.finditer(line, 0, _MAX_PREFIX_LENGTH)), strict=False)
         common = [token for token, _ in takewhile(lambda pair: _are_alike(*pair), pairs)]
     if not "".join(common).strip():
         return None
-    return when_used("".join(r"[ \t]*\d+" if token.strip().isdigit() else re.escape(token) for token in common))
+    return lazy_compile("".join(r"[ \t]*\d+" if token.strip().isdigit() else re.escape(token) for token in common))
 
 
 def _are_alike(first: str, second: str) -> bool:
@@ -91,13 +92,13 @@ def _are_alike(first: str, second: str) -> bool:
 
 def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
     rest = iter(lines)
-    first = list(islice(rest, _LINES))
-    strip_prefix = _cut_of("\n".join(text for _, text in first))
+    first = list(islice(rest, _SAMPLE_LINES))
+    strip_prefix = _prefix_stripper("\n".join(text for _, text in first))
     whole = chain(first, rest)
     return ((number, strip_prefix(text)) for number, text in whole) if strip_prefix else whole
 
 
-PREFIXED = Form("lines with a prefix", lambda head: _cut_of(head) is not None, _without_prefix, of_any_size=True)
+PREFIXED = Form("lines with a prefix", lambda head: _prefix_stripper(head) is not None, _without_prefix, any_size=True)
 
 
 def _is_indented(head: str) -> bool:

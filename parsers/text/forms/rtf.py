@@ -8,10 +8,10 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
-_TOKEN = when_used(
+_TOKEN = lazy_compile(
     r"\\(?P<word>[a-z]{1,32})(?P<number>-?\d{1,10})? ?|\\'(?P<byte>[0-9a-f]{2})|\\(?P<symbol>[^a-z])|(?P<brace>[{}])|(?P<newline>\r?\n)"
     r"|(?P<text>[^\\{}\r\n]+)|\r",
     re.IGNORECASE | re.DOTALL,

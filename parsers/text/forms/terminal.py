@@ -6,19 +6,19 @@ Source: ECMA-48, sections 5.4 (control sequences) and 8.3; xterm's "Control Sequ
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import when_used
-from parsers.text.forms.model import Form, Lines, changing
+from ha_report.files.safe_regex import lazy_compile
+from parsers.text.forms.model import Form, Lines, per_line
 
-_TO_OTHER_LINE = when_used(r"\x1b\[[0-9;]*[HfdEF]|\x1b\[[23]?J|\x1b[Mc]")
-_SEQUENCE = when_used(
+_TO_OTHER_LINE = lazy_compile(r"\x1b\[[0-9;]*[HfdEF]|\x1b\[[23]?J|\x1b[Mc]")
+_SEQUENCE = lazy_compile(
     r"\x1b\[[0-?]*[ -/]*[@-~]"  # colours and the like
     r"|\x1b[\]P_^][^\x07\x1b]*(?:\x07|\x1b\\)?"  # titles of windows
     r"|\x1b[()*+][A-Za-z0-9]|\x1b[=>78DENZ]|[\x07\x0e\x0f]"
 )
 # How pagers, syslog and programs render ESC [, and the equivalent 8-bit CSI character.
 _SPELLINGS = ("^[[", "\\033[", "\\x1b[", "\\x1B[", "\\u001b[", "\\u001B[", "\\e[", "␛[", "#033[", "\x9b")
-_COLOUR, _END_OF_COLOUR = when_used(r"\[\d{1,3}(?:;\d{1,3}){0,4}m(?:\[K)?"), when_used(r"\[0?m(?:\[K)?")
-_RETURN_INSIDE = when_used(r"\r(?!\r*(?:\n|\Z))")
+_COLOUR, _END_OF_COLOUR = lazy_compile(r"\[\d{1,3}(?:;\d{1,3}){0,4}m(?:\[K)?"), lazy_compile(r"\[0?m(?:\[K)?")
+_RETURN_INSIDE = lazy_compile(r"\r(?!\r*(?:\n|\Z))")
 
 
 def _without_sequences(lines: Lines) -> Iterator[tuple[int, str]]:
@@ -77,10 +77,10 @@ SEQUENCES = Form(
     "a terminal's record",
     lambda head: "\x1b" in head or any(spelling in head for spelling in _SPELLINGS),
     _without_sequences,
-    of_any_size=True,
+    any_size=True,
 )
-BARE_COLOURS = Form("a terminal's record", _has_bare_colours, changing(_without_bare_colours), of_any_size=True)
+BARE_COLOURS = Form("a terminal's record", _has_bare_colours, per_line(_without_bare_colours), any_size=True)
 RETURNS = Form("text with Mac line endings", _ends_lines_with_returns, _with_returns_as_newlines)
 REDRAWN = Form(
-    "a terminal's record", _is_redrawn, changing(lambda text: _redrawn(text) if "\r" in text or "\b" in text else text)
+    "a terminal's record", _is_redrawn, per_line(lambda text: _redrawn(text) if "\r" in text or "\b" in text else text)
 )

@@ -6,19 +6,19 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
-_LINES = 400  # examined to detect wrapping
+_SAMPLE_LINES = 400  # examined to detect wrapping
 _NARROWEST, _WIDEST = 60, 320
-_USUAL = (*range(66, 81), 100, 120, 132)  # of mails and terminals
-_BROKEN_WORD = when_used(r"\w- ?$")  # programs break after a hyphen, too
-_QUOTE = when_used(r"^(?:> ?)+")  # the quote marks of a mail reply
-_MOST = 0.8  # of the broken lines must fit a width
-_RAGGED, _FEWEST = 25, 4  # allowed spread in line length; broken lines needed as evidence
-_EQUAL = 4  # this many broken lines of equal length suggest that width
-_MOST_PARTS = 40  # of one line
-_BEGINNING = when_used(
+_USUAL_WIDTHS = (*range(66, 81), 100, 120, 132)  # of mails and terminals
+_BROKEN_WORD = lazy_compile(r"\w- ?$")  # programs break after a hyphen, too
+_QUOTE = lazy_compile(r"^(?:> ?)+")  # the quote marks of a mail reply
+_MIN_SHARE = 0.8  # of the broken lines must fit a width
+_LENGTH_SPREAD, _MIN_BREAKS = 25, 4  # allowed spread in line length; broken lines needed as evidence
+_MIN_EQUAL_LENGTHS = 4  # this many broken lines of equal length suggest that width
+_MAX_PARTS = 40  # of one line
+_BEGINNING = lazy_compile(
     r"(?:[>\s]*)(?:<\d{1,3}>1? ?)?(?:\[?\d{1,2}:\d\d:\d\d|[^\W\d_]{3,6}\.? {1,2}\d{1,2} \d\d:\d\d:\d\d|\d{4}[-/]\d\d[-/]\d\d[T_ ]\d\d:\d\d"
     r"|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d|\d{1,2}月 *\d{1,2}|[\w/.-]{1,60}(?:\([^()\s]+\))?\[\d+\](?::\s|:?$)|-- |==> "
     r"|\S{1,200}(?::\d+:|-\d+-(?=[A-Z][a-z]{2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])))"  # grep's file and line
@@ -36,7 +36,7 @@ class _Break(NamedTuple):
 @lru_cache(maxsize=4)
 def _breaks(head: str) -> tuple[list[str], list[_Break]]:
     """Return the first lines of a log, and where they may have been broken."""
-    lines = [line.strip("\r\0") for line in head.split("\n")[:_LINES]]
+    lines = [line.strip("\r\0") for line in head.split("\n")[:_SAMPLE_LINES]]
     begins = [_BEGINNING.match(line) is not None for line in lines]
     if not any(begins):
         return lines, []
@@ -51,11 +51,11 @@ def looks_wrapped(head: str) -> bool:
     """Return whether a log looks wrapped, but has no consistent width at which to rejoin its lines."""
     lines, broken = _breaks(head)
     widest = max(map(len, lines))
-    near = sum(widest - _RAGGED <= line.length for line in broken)
+    near = sum(widest - _LENGTH_SPREAD <= line.length for line in broken)
     return (
         _NARROWEST <= widest <= _WIDEST
-        and len(broken) >= _FEWEST
-        and near >= len(broken) * _MOST
+        and len(broken) >= _MIN_BREAKS
+        and near >= len(broken) * _MIN_SHARE
         and _width(head) is None
     )
 
@@ -68,28 +68,28 @@ def _width(head: str) -> int | None:
     # Mail programs do not break long paths, so a few lines may exceed the width.
     lengths = sorted((len(line) for line in lines if " " in line.strip()), reverse=True) or [0]
     widest = lengths[0]
-    usual = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL]
+    usual = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL_WIDTHS]
     # A terminal breaks at exactly its width, whatever that is.
-    equal = [length for length, count in Counter(line.length for line in broken).items() if count >= _EQUAL]
+    equal = [length for length, count in Counter(line.length for line in broken).items() if count >= _MIN_EQUAL_LENGTHS]
     return next(
-        (width for width in (widest, *usual, *equal) if _is_width(width, broken, is_usual=width in _USUAL)), None
+        (width for width in (widest, *usual, *equal) if _is_width(width, broken, is_usual=width in _USUAL_WIDTHS)), None
     )
 
 
 def _is_width(width: int, broken: list[_Break], *, is_usual: bool) -> bool:
     """Return whether lines were broken at a width, by the lengths of broken lines and of the words that follow them."""
     fits = sum(length <= width < length + 1 + word + 1 for length, word, _ in broken)
-    return _NARROWEST <= width <= _WIDEST and fits >= len(broken) * _MOST and (len(broken) > 1 or is_usual)
+    return _NARROWEST <= width <= _WIDEST and fits >= len(broken) * _MIN_SHARE and (len(broken) > 1 or is_usual)
 
 
 def _whole_lines(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines as they were before they were broken."""
     kept = list(lines)
-    width = _width("\n".join(text for _, text in kept[:_LINES]))
+    width = _width("\n".join(text for _, text in kept[:_SAMPLE_LINES]))
     line_number, whole, last, parts = 0, "", "", 0
     for number, text in kept:
-        if parts and width and parts < _MOST_PARTS and _continues(last, text, width):
-            whole = whole.rstrip() if _BROKEN_WORD.search(whole) else whole + _joint(last, text, width)
+        if parts and width and parts < _MAX_PARTS and _continues(last, text, width):
+            whole = whole.rstrip() if _BROKEN_WORD.search(whole) else whole + _separator(last, text, width)
             whole += (_QUOTE.sub("", text) if whole.startswith(">") else text).lstrip(" ")
             parts += 1
         else:
@@ -107,7 +107,7 @@ def _continues(before: str, text: str, width: int) -> bool:
     return len(before) <= width < len(before) + len(text.partition(" ")[0]) + 2
 
 
-def _joint(before: str, text: str, width: int) -> str:
+def _separator(before: str, text: str, width: int) -> str:
     """Return the separator lost at a break: a terminal breaks inside words, a mail program between them."""
     if before.endswith(" ") or text.startswith(" "):
         return " " if text.startswith(" ") and not before.endswith(" ") else ""
@@ -117,14 +117,14 @@ def _joint(before: str, text: str, width: int) -> str:
 def _is_flowed(head: str) -> bool:
     """Return whether nearly all broken lines of a log end with a blank."""
     _, broken = _breaks(head)
-    return sum(line.is_soft for line in broken) >= max(len(broken) * _MOST, _FEWEST)
+    return sum(line.is_soft for line in broken) >= max(len(broken) * _MIN_SHARE, _MIN_BREAKS)
 
 
 def _unflowed(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of a log, joining each line that ends with a blank to the next."""
     line_number, parts = 0, list[str]()
     for number, text in lines:
-        is_open = 0 < len(parts) < _MOST_PARTS and parts[-1].endswith(" ") and _BEGINNING.match(parts[0])
+        is_open = 0 < len(parts) < _MAX_PARTS and parts[-1].endswith(" ") and _BEGINNING.match(parts[0])
         if not (is_open and text.strip() and not _BEGINNING.match(text)):
             yield from [(line_number, "".join(parts))] if parts else ()
             line_number, parts = number, []

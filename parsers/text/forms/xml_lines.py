@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from functools import lru_cache
 from itertools import dropwhile
 
-from parsers.text.forms.known_text import XML_BEGIN, is_known_but_for_xml, xml_begin
+from parsers.text.forms.known_text import XML_BEGIN, is_known_non_xml, xml_begin
 from parsers.text.forms.model import Form, Lines, NumberedLine, lines_in
 
 _LONG = 4096  # characters of a line; tags of Pacemaker's tools are shorter
 _NARROWEST, _WIDEST = 60, 400  # of terminals
-_FEWEST_BROKEN = 2
+_MIN_BROKEN = 2
 _FRAME = frozenset("`~ \t\r")  # of a block in Markdown
 
 
@@ -32,7 +32,7 @@ def _width(head: str) -> int | None:
     lines = head.split("\n")[:-1]
     width = max(map(len, lines), default=0)
     broken = sum(len(line) == width for line in _ending_in_a_tag(lines))
-    return width if _NARROWEST <= width <= _WIDEST and broken >= _FEWEST_BROKEN else None
+    return width if _NARROWEST <= width <= _WIDEST and broken >= _MIN_BROKEN else None
 
 
 def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
@@ -55,7 +55,7 @@ def _with_whole_tags(lines: Lines) -> Iterator[NumberedLine]:
 def _is_between_text(head: str) -> bool:
     """Return whether an XML document is surrounded by other text, such as the command that printed it."""
     begin = xml_begin(head)
-    if begin is None or is_known_but_for_xml(head[: begin.start()]):
+    if begin is None or is_known_non_xml(head[: begin.start()]):
         return False
     document, end, after = head[begin.start() :].partition(_end_of(begin[1], head))
     is_main_content = len(document) * 2 > len(head)  # a script may contain one, too
@@ -74,6 +74,6 @@ def _document_alone(lines: Lines) -> Iterator[NumberedLine]:
             return
 
 
-ONE_LINE_XML = Form("XML without line breaks", _is_in_long_lines, _with_line_breaks, of_any_size=True)
+ONE_LINE_XML = Form("XML without line breaks", _is_in_long_lines, _with_line_breaks, any_size=True)
 WRAPPED_XML = Form("XML wrapped at a fixed width", lambda head: _width(head) is not None, _with_whole_tags)
-XML_IN_TEXT = Form("XML embedded in other text", _is_between_text, _document_alone, of_any_size=True)
+XML_IN_TEXT = Form("XML embedded in other text", _is_between_text, _document_alone, any_size=True)

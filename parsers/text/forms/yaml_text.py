@@ -5,18 +5,18 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.json_text import entries_of_document
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.model import Lines, NumberedLine, joined, numbered
 
-_BEGIN = when_used(r"---\r?\n|(?:- )?[\w@']{1,40}:\s")
-_MESSAGE = when_used(
+_BEGIN = lazy_compile(r"---\r?\n|(?:- )?[\w@']{1,40}:\s")
+_MESSAGE = lazy_compile(
     r"^[ -]{0,40}(?:field: '@message'|'?(?:@?message|textPayload|SyslogMessage|_raw)'?: )", re.MULTILINE | re.IGNORECASE
 )
-_DEEPEST = 100  # lists and mappings inside one another; the parser's time grows with the square of it
-_UNPRINTABLE = when_used("[^\t\n\r -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # YAML 1.1, 5.1
+_MAX_DEPTH = 100  # lists and mappings inside one another; the parser's time grows with the square of it
+_UNPRINTABLE = lazy_compile("[^\t\n\r -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # YAML 1.1, 5.1
 
 
 def _as_json(lines: Lines) -> Iterator[NumberedLine]:
@@ -37,7 +37,7 @@ def _as_json(lines: Lines) -> Iterator[NumberedLine]:
                 counts.append([is_mapping, 0])
             elif isinstance(event, yaml.NodeEvent):
                 yield line_number, _separator(counts) + json.dumps(getattr(event, "value", ""))
-            if len(counts) > _DEEPEST:
+            if len(counts) > _MAX_DEPTH:
                 break
         else:
             return

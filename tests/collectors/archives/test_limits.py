@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 
 from collectors.archives.limits import UnpackLimits
-from collectors.archives.tar_source import HEADER_BYTES, Stop, TarSource
+from collectors.archives.tar_source import HEADER_BYTES, StopUnpacking, TarSource
 from collectors.archives.unpack import unpack
 from ha_report.errors import UserError
 from tests.collectors.collecting import files_below
@@ -44,14 +44,14 @@ def test_a_zip_archive_may_have_as_many_members_as_the_limit_and_no_more(unpacke
 def test_an_archive_may_unpack_to_its_limit_and_not_to_a_byte_more(limits, why):
     with closing(TarSource(io.BytesIO(gzip.compress(bytes(2000))), limits)) as source:
         assert source.read(1000) == bytes(1000)
-        with pytest.raises(Stop, match=why):
+        with pytest.raises(StopUnpacking, match=why):
             source.read(1)
 
 
 def test_a_header_may_reach_its_limit_and_not_pass_it():
     source = TarSource(io.BytesIO(bytes(HEADER_BYTES + 1)), UnpackLimits())
     assert len(source.read(HEADER_BYTES)) == HEADER_BYTES
-    with pytest.raises(Stop, match="a header is longer"):
+    with pytest.raises(StopUnpacking, match="a header is longer"):
         source.read(1)
 
 

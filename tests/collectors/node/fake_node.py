@@ -9,7 +9,7 @@ from datetime import timezone
 
 import pytest
 
-from collectors.node.program import CollectionScope, assembled
+from collectors.node.program import CollectionScope, assemble_program
 from parsers.documents import read_document
 from parsers.readers_by_format import system_format
 
@@ -39,7 +39,7 @@ class Node:
 
     def run(self, code, shell=("dash",), key=KEY, path=None, real=()):
         now = int(time.time())
-        script = assembled(CollectionScope(now - 3600, now + 60, now), {}, [], key)
+        script = assemble_program(CollectionScope(now - 3600, now + 60, now), {}, [], key)
         for folder in {"/var/log", "/usr/lib/ocf/resource.d", "/etc/$usual_name", "/run/systemd"}.difference(real):
             script = script.replace(folder, f"{self.root}{folder}")
         start = f"work={self.root}/work; choose_switcher; local_zone {now}"
@@ -73,7 +73,7 @@ class OpenNode(Node):
     def sh(self, code, shell=("dash",), path=None, service_config="failed"):
         (self.root / "work/configurations").unlink(missing_ok=True)  # a collection reads them once
         now = int(time.time())
-        script = assembled(CollectionScope(now - 3600, now + 60, now, service_config=service_config), {}, [])
+        script = assemble_program(CollectionScope(now - 3600, now + 60, now, service_config=service_config), {}, [])
         for folder in MOVED:
             script = script.replace(folder, f"{self.root}{folder}")
         start = f"work={self.root}/work; choose_switcher; local_zone {now}; PATH={path or '$PATH'}"

@@ -8,7 +8,7 @@ import pytest
 
 from collectors.node import shared_paths
 from collectors.node.collected_items import ITEMS
-from collectors.node.program import CollectionScope, for_paths
+from collectors.node.program import CollectionScope, follow_up_program
 from collectors.redaction.mask_file import Redactor
 from ha_report.incident.lines.named_things import _PATH
 from tests.collectors.collecting import ALL_SHELLS
@@ -276,10 +276,12 @@ def test_a_unit_gives_its_state_its_program_and_its_account(node):
 def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, run):
     odd = f"{tmp_path}/it's $(touch {tmp_path}/ran) `x`"
     lists = {"a": f"# ha-report: paths\nmissing\t{odd}\nunknown\t/etc\nmissing\t/srv/******\n", "b": "unknown\t/etc\n"}
-    asked = shared_paths.lacking({node: shared_paths.paths_in([text.encode()]) for node, text in lists.items()})
+    asked = shared_paths.unexamined_paths(
+        {node: shared_paths.paths_in([text.encode()]) for node, text in lists.items()}
+    )
     assert asked == {"b": [odd]}
     now = int(time.time())
-    came, _ = run(["dash"], for_paths(CollectionScope(now, now, now), asked["b"], KEY))
+    came, _ = run(["dash"], follow_up_program(CollectionScope(now, now, now), asked["b"], KEY))
     assert came["out", "paths.txt"].startswith(f"missing\t{odd}\n".encode())
     assert not (tmp_path / "ran").exists()
 
@@ -287,5 +289,5 @@ def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, ru
 def test_a_log_that_a_configuration_names_is_gathered_unless_it_came_already(node):
     usual, other = (node.write(f"var/log/{name}.log", f"line of {name}\n") for name in ("usual", "other"))
     node.write("work/service_logs.txt", f"==> {usual}\nline of usual\n")
-    text = node.run(f"configured_paths() {{ one_a_line {usual} {other}; }}; {ITEMS['more_service_logs.txt'].command}")
+    text = node.run(f"configured_paths() {{ one_per_line {usual} {other}; }}; {ITEMS['more_service_logs.txt'].command}")
     assert text == f"==> {other}\nline of other\n\n"

@@ -10,7 +10,7 @@ import pytest
 
 from collectors.node import collected_items, ssh
 from collectors.node.item import Item
-from collectors.node.program import CollectionScope, assembled, program
+from collectors.node.program import CollectionScope, assemble_program, program
 from tests.collectors.collecting import ALL_SHELLS, left_of, nothing_is_left, start, statuses
 
 NOW = int(time.time())
@@ -22,7 +22,7 @@ def window_of(begin, end, **more):
 
 
 def taking(*rows, window=None):
-    return assembled(window or window_of(NOW - 3600, NOW + 60), {"test": rows}, ["phase test"])
+    return assemble_program(window or window_of(NOW - 3600, NOW + 60), {"test": rows}, ["phase test"])
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
@@ -111,7 +111,9 @@ def test_of_a_folder_come_the_files_of_the_window_newest_first(shell, tmp_path, 
         os.utime(source / f"pe-input-{number}.bz2", (NOW - 1000 * number, NOW - 1000 * number))
     (source / "pe-input.last").write_text("3")
     window = window_of(NOW - 3600, NOW + 60)
-    came, _ = run(shell, assembled(window, {}, [f"{{ folder pengine {source} 3; send_folder_status; }} | compress"]))
+    came, _ = run(
+        shell, assemble_program(window, {}, [f"{{ folder pengine {source} 3; send_folder_status; }} | compress"])
+    )
     names = [name for (kind, name) in came if kind == "out"]
     assert names == [f"pengine/pe-input-{number}.bz2" for number in range(3)]
     assert statuses(came)["pengine/"] == "truncated"
@@ -161,7 +163,7 @@ def test_traces_are_found_where_the_cib_says(shell, tmp_path, run):
     nvpair = f'  <nvpair name="trace_dir" value="{traces}" id="a"/>\n'
     cib.write_text(f'<cib>\n{nvpair}{nvpair}  <nvpair name="trace_ra" value="1"/>\n</cib>\n')
     flow = [f"{{ traces_elsewhere {tmp_path}/none.xml {cib}; send_folder_status; }} | compress"]
-    came, _ = run(shell, assembled(window_of(NOW - 3600, NOW + 60), {}, flow))
+    came, _ = run(shell, assemble_program(window_of(NOW - 3600, NOW + 60), {}, flow))
     assert came["out", "trace_ra/IPaddr2/vip.start.0"] == b"+ ip addr add"
     assert statuses(came) == {"trace_ra/": "0"}
 
@@ -175,7 +177,7 @@ def test_logs_are_found_where_syslog_is_told_to_write_them(shell, grep, tmp_path
         "local5.info /var/log/my-cluster.log\nmail.* -/var/log/mail.log\nauth.* /var/log/auth.log\n*.emerg :omusrmsg:*\n"
     )
     ends = f"\n{grep}syslog_files {tmp_path}/none {settings}\n"
-    script = assembled(window_of(0, NOW), {}, []).replace("\nmain\n", ends)
+    script = assemble_program(window_of(0, NOW), {}, []).replace("\nmain\n", ends)
     said = subprocess.run([*shell, "-s"], input=script, capture_output=True, text=True, check=True)
     assert said.stdout.split() == ["/var/log/syslog", "/var/log/my-cluster.log"]
 
@@ -192,7 +194,7 @@ def test_a_big_log_takes_no_memory_on_the_node(tmp_path, run):
             file.write(f"{yesterday} node01 crmd: info: something\n" * ((1 << 20) // 45))
         file.write(f"{now} node01 crmd: info: the end\n")
     window = window_of(NOW - 600, NOW + 60, extra_logs=(str(log),))
-    text = assembled(window, {}, ["logs"]).replace("found_paths=$(log_paths)", "found_paths=$extra_logs")
+    text = assemble_program(window, {}, ["logs"]).replace("found_paths=$(log_paths)", "found_paths=$extra_logs")
     came, _ = run(["sh", "-c", "ulimit -v 128000; export MALLOC_ARENA_MAX=1; exec sh -s", "sh"], text)
     assert came["out", "big.log"].endswith(b"the end\n")
     assert len(came["out", "big.log"]) < 1 << 18
@@ -200,7 +202,7 @@ def test_a_big_log_takes_no_memory_on_the_node(tmp_path, run):
 
 def test_a_node_without_room_says_so(env):
     places = "/dev/shm /run /tmp /var/tmp"  # noqa: S108 - what stands in the program
-    text = assembled(window_of(0, NOW), {}, ["phase none"]).replace(places, "").replace('"$HOME"', "/proc")
+    text = assemble_program(window_of(0, NOW), {}, ["phase none"]).replace(places, "").replace('"$HOME"', "/proc")
     done = subprocess.run(
         ["sh", "-s"], input=text, capture_output=True, text=True, check=False, env=env | {"TMPDIR": "/proc"}
     )
@@ -239,7 +241,7 @@ def test_what_all_nodes_know_the_dc_tells_if_it_is_asked(shell, nodes, here, spe
     for name, text in {"crm_mon": CRM_MON, "uname": f"#!/bin/sh\necho {here}\n"}.items():
         (tmp_path / name).write_text(text)
         (tmp_path / name).chmod(0o755)
-    script = assembled(window_of(0, NOW, nodes=nodes), {}, [])
+    script = assemble_program(window_of(0, NOW, nodes=nodes), {}, [])
     script = script.replace(
         "\nmain\n",
         "\nwork=$TMPDIR box=$TMPDIR lane=0 this_node=$(uname -n)\nif (on_dc 2>/dev/null); then echo yes; else echo no; fi\n",

@@ -8,7 +8,7 @@ import time
 import pytest
 
 from collectors.node import collected_items, program
-from collectors.node.program import CollectionScope, assembled
+from collectors.node.program import CollectionScope, assemble_program
 from tests.collectors.collecting import ALL_SHELLS
 
 NOW = int(time.time())
@@ -31,7 +31,7 @@ def node(tmp_path, env):
         for name, text in programs.items():
             (tmp_path / "bin" / name).write_text(text)
             (tmp_path / "bin" / name).chmod(0o755)
-        script = assembled(CollectionScope(0, NOW, NOW), {}, []).replace("\nmain\n", f"\n{code}\n")
+        script = assemble_program(CollectionScope(0, NOW, NOW), {}, []).replace("\nmain\n", f"\n{code}\n")
         done = subprocess.run([*shell, "-s"], input=script, capture_output=True, text=True, check=False, env=env)
         return done.stdout, calls.read_text().splitlines()
 

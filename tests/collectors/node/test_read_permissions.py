@@ -9,7 +9,7 @@ from typing import NamedTuple
 import pytest
 
 from collectors.node.item import Item
-from collectors.node.program import CollectionScope, assembled
+from collectors.node.program import CollectionScope, assemble_program
 from ha_report.errors import PARTIAL
 from tests.collectors.collecting import ALL_SHELLS, nodes_of
 from tests.support.long_cases import first_is_quick
@@ -73,7 +73,7 @@ def gather(run, node):
         now, named = int(time.time()), " ".join(map(str, paths))
         rows = tuple(Item(f"{how}.txt", f"{how} {named}") for how in ("copy", "copy_all", "last_lines", "list_files"))
         flow = ["phase test", "logs", f"{{ folder below {folder} 9; send_folder_status; }} | compress"]
-        text = assembled(
+        text = assemble_program(
             CollectionScope(now - 600, now + 600, now, extra_logs=tuple(map(str, paths))), {"test": rows}, flow
         )
         text = text.replace("in setpriv chroot none", f"in {node.switcher} none")
@@ -130,7 +130,9 @@ def test_a_swap_between_the_check_and_the_read_gives_nothing_away(way, swap, run
         path.write_bytes(SECRET if path.parent == private else b"-" * len(SECRET))
     now, log = int(time.time()), service / "sub/a.log"
     flow = {"copy": "phase test", "log": "logs", "folder": f"folder below {service} 9 | compress"}[way]
-    text = assembled(CollectionScope(now - 600, now + 600, now), {"test": (Item("a.txt", f"copy {log}"),)}, [flow])
+    text = assemble_program(
+        CollectionScope(now - 600, now + 600, now), {"test": (Item("a.txt", f"copy {log}"),)}, [flow]
+    )
     swapping = f"""
 log_paths() {{ echo {log}; }}
 choose_rights() {{
@@ -174,7 +176,7 @@ def test_a_configuration_is_not_tested_with_roots_rights(run, node, service, pri
     link(service / "haproxy.cfg", private / "hidden.log")
     now = int(time.time())
     row = Item("a.txt", f"test_file {service}/haproxy.cfg cat {service}/haproxy.cfg; test_file {private} ls {private}")
-    text = assembled(CollectionScope(0, now, now), {"test": (row,)}, ["phase test"])
+    text = assemble_program(CollectionScope(0, now, now), {"test": (row,)}, ["phase test"])
     came, _ = run(["dash"], text.replace("in setpriv chroot none", f"in {node.switcher} none"))
     assert SECRET not in came["out", "a.txt"]
     assert came["out", "a.txt"].endswith(f"$ ls {tmp_path}/private\nhidden.log\n\n".encode())
@@ -186,7 +188,7 @@ def test_a_configuration_that_others_can_replace_is_tested_without_privileges(ru
     (private / "checker").write_text("#!/bin/sh\nid -u\n")
     (private / "checker").chmod(0o755)
     now, row = int(time.time()), Item("a.txt", f"PATH={private}:$PATH; test_file {service}/absent.cfg checker")
-    came, _ = run(["dash"], assembled(CollectionScope(0, now, now), {"test": (row,)}, ["phase test"]))
+    came, _ = run(["dash"], assemble_program(CollectionScope(0, now, now), {"test": (row,)}, ["phase test"]))
     assert came["out", "a.txt"].split() == [b"$", b"checker", b"%d" % ACCOUNT.pw_uid]
 
 
@@ -208,5 +210,5 @@ def test_the_manifest_and_the_command_name_what_was_left_out(collect, service, p
 def test_a_folder_is_known_to_be_closed_only_if_those_above_it_are(etc, closed, run):
     stat = f"stat() {{ echo 0:drwxr-xr-x:/ {etc}:/etc 0:drwxr-xr-x:/etc/default; }}"
     row = Item("a.txt", f"{stat}; note_closed_folders; echo $closed_folders")
-    came, _ = run(["dash"], assembled(CollectionScope(0, 0, 0), {"test": (row,)}, ["phase test"]))
+    came, _ = run(["dash"], assemble_program(CollectionScope(0, 0, 0), {"test": (row,)}, ["phase test"]))
     assert came["out", "a.txt"].decode().strip() == closed

@@ -10,7 +10,7 @@ import pytest
 from collectors import retry_merge
 from collectors.node import collected_items, stream
 from collectors.node.collected_items import Item
-from collectors.node.program import CollectionScope, assembled, program
+from collectors.node.program import CollectionScope, assemble_program, program
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord
 from tests.collectors.collecting import ALL_SHELLS, nodes_of, start, statuses
@@ -28,7 +28,7 @@ def window(**more):
 
 
 def taking(*rows, before=FAST, **more):
-    return assembled(window(**more), {"test": rows}, [before, "phase test"])
+    return assemble_program(window(**more), {"test": rows}, [before, "phase test"])
 
 
 def install(folder, **programs):
@@ -87,9 +87,9 @@ def test_the_cib_on_disk_comes_if_cibadmin_hangs(run, tmp_path):
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_what_is_finished_is_sent_while_an_item_hangs_and_the_node_says_what_it_waits_for(shell, env):
     with start(shell, taking(Item("hang.txt", HANGS, limit_s=600), Item("cib.xml", "echo cib")), env) as process:
-        wire = stream.Wire(process.stdout.fileno())
+        wire = stream.PipeReader(process.stdout.fileno())
         greeting, begun = stream.greeting(wire, 120)
-        first = next(stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 120)))
+        first = next(stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 120)))
         assert first.name == "cib.xml"
         assert b"ha-report-waits: hang.txt\n" in process.stderr
 
@@ -113,7 +113,7 @@ def long_log(path):
 def of_log(log, between):
     """Return a program that sends a log in small pieces, and does something after the first."""
     flow = ['piece_bytes=10000; log_paths() { echo "$extra_logs"; }', "logs", between, "older_logs"]
-    return assembled(window(extra_logs=(str(log),)), {}, flow)
+    return assemble_program(window(extra_logs=(str(log),)), {}, flow)
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
@@ -162,7 +162,7 @@ def test_a_retry_that_gets_less_of_a_log_keeps_what_came_first(tmp_path):
 def test_a_slow_login_does_not_cost_the_start_of_the_window(run):
     now = int(time.time())
     late = CollectionScope(now - 3600, now - 70, now - 70, login_s=600)
-    came, _ = run(["dash"], assembled(late, {"test": (Item("a.txt", "echo $from"),)}, ["phase test"]))
+    came, _ = run(["dash"], assemble_program(late, {"test": (Item("a.txt", "echo $from"),)}, ["phase test"]))
     assert int(came["out", "a.txt"]) == late.begin_s
 
 

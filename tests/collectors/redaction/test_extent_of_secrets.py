@@ -9,10 +9,10 @@ from collections import Counter
 
 import pytest
 
-from collectors.redaction.detect import Finder, Secret, inside, masked
-from collectors.redaction.encodings import base64_of, meanings, spellings
+from collectors.redaction.detect import Finder, Secret, embedded_secrets, masked
+from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from collectors.redaction.hold_until_masked import reader
-from collectors.redaction.mask_file import BEHIND, Redactor
+from collectors.redaction.mask_file import OVERLAP_BYTES, Redactor
 from collectors.redaction.repeated_values import KnownSecrets
 
 LINE = "Nov 23 02:01:35 node01 app[1]: nothing has happened\n"
@@ -80,7 +80,7 @@ def test_a_pattern_of_the_user_finds_only_its_names_and_nothing_that_is_masked(p
     ],
 )
 def test_the_parts_of_a_secret_that_are_secrets_themselves_are_found(name, value, parts):
-    assert list(inside(name, value)) == parts
+    assert list(embedded_secrets(name, value)) == parts
 
 
 @pytest.mark.parametrize(
@@ -95,11 +95,11 @@ def test_the_parts_of_a_secret_that_are_secrets_themselves_are_found(name, value
     ],
 )
 def test_a_value_may_mean_what_its_escapes_and_quotes_stand_for(written, others):
-    assert meanings(written) == {written, *others}
+    assert decodings(written) == {written, *others}
 
 
 def test_an_apostrophe_is_known_in_each_spelling_of_xml():
-    assert spellings(b"Kx7'pQ") >= {b"Kx7&apos;pQ", b"Kx7&#39;pQ", b"Kx7&#x27;pQ"}
+    assert encoded_forms(b"Kx7'pQ") >= {b"Kx7&apos;pQ", b"Kx7&#39;pQ", b"Kx7&#x27;pQ"}
 
 
 def test_a_short_secret_is_known_in_base64_only_where_it_begins_the_encoded_text():
@@ -133,14 +133,14 @@ def test_secrets_are_masked_in_whatever_order_they_were_found():
 
 def test_a_key_is_masked_where_a_file_would_be_cut_into_blocks_inside_it():
     begin, end = "-----BEGIN RSA PRIVATE KEY-----", "-----END RSA PRIVATE KEY-----\n"
-    behind = LINE * (BEHIND // len(LINE) - 4)
+    behind = LINE * (OVERLAP_BYTES // len(LINE) - 4)
     text = LINE + begin + "\nZk2Lw9sBv4TnEo0RZk2Lw9sBv4TnEo0R" * 20 + "\n" + end + behind
     blocks = Redactor().mask_found("messages", io.BytesIO(text.encode()).read, Counter())
     assert b"".join(blocks).decode().removesuffix(behind) == f"{LINE}{begin}******{end}"
 
 
 def test_blocks_are_whole_lines_if_that_is_asked_for():
-    data = LINE.encode() * (2 * BEHIND // len(LINE) + 10)
+    data = LINE.encode() * (2 * OVERLAP_BYTES // len(LINE) + 10)
     blocks = list(Redactor().mask_known("log", reader(iter([data[:-20], data[-20:]])), Counter(), by_line=True))
     assert b"".join(blocks) == data
     assert {block[-1:] for block in blocks if block} == {b"\n"}

@@ -13,7 +13,7 @@ import hypothesis
 import hypothesis.strategies as st
 import pytest
 
-from collectors.redaction.mask_file import BEHIND, BLOCK, Redactor
+from collectors.redaction.mask_file import BLOCK, OVERLAP_BYTES, Redactor
 from collectors.redaction.secret_names import SYSTEM_PATH
 
 SECRETS = [
@@ -113,7 +113,7 @@ def test_a_word_is_masked_as_a_word_and_not_inside_others():
     assert second_pass(known, b"got swordfish, swordfishes") == b"got ******, swordfishes"
 
 
-@pytest.mark.parametrize("place", [0, BLOCK - BEHIND - 3, BLOCK - 4, BLOCK, 2 * BLOCK - 9])
+@pytest.mark.parametrize("place", [0, BLOCK - OVERLAP_BYTES - 3, BLOCK - 4, BLOCK, 2 * BLOCK - 9])
 @pytest.mark.parametrize("filler", [b"x" * 79 + b"\n", b"y" * 80])
 def test_secrets_are_found_across_the_ends_of_blocks(place, filler):
     """In lines, and in a line without an end."""
@@ -127,7 +127,7 @@ def test_secrets_are_found_across_the_ends_of_blocks(place, filler):
 def test_a_key_across_the_ends_of_blocks_is_masked_as_a_whole():
     body = b"\n".join(base64.b64encode(bytes(range(n, n + 48))) for n in range(200))
     line = b"z" * 63 + b"\n"
-    for place in range(BLOCK - BEHIND - 15_000, BLOCK + 1000, 8000):
+    for place in range(BLOCK - OVERLAP_BYTES - 15_000, BLOCK + 1000, 8000):
         key = b"-----BEGIN RSA PRIVATE KEY-----\n" + body + b"\n-----END RSA PRIVATE KEY-----\n"
         data = line * (place // 64) + key + line * 5000
         masked = both_passes(Redactor(), data)

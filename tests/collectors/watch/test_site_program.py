@@ -41,9 +41,9 @@ def test_each_link_on_the_way_counts(program):
     shared.mkdir(0o755)
     (shared / "second").symlink_to(program)
     program.with_name("first").symlink_to("../shared/second")
-    assert site_program.objection(program.with_name("first")) is None
+    assert site_program.why_unsafe(program.with_name("first")) is None
     shared.chmod(0o777)
-    assert site_program.objection(program.with_name("first")).endswith("shared can be changed by others than root")
+    assert site_program.why_unsafe(program.with_name("first")).endswith("shared can be changed by others than root")
 
 
 @pytest.mark.parametrize(("body", "problem"), [("exit 5", "ended with status 5"), ("exec sleep 60", "was ended after")])

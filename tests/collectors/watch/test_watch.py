@@ -4,7 +4,13 @@ import subprocess
 
 import pytest
 
-from collectors.watch.one_bundle_per_incident import FOLLOWS_S, KNOWN_S, begins_incident, bundles_in, remove_oldest
+from collectors.watch.one_bundle_per_incident import (
+    INCIDENT_WINDOW_S,
+    REPEAT_WINDOW_S,
+    begins_incident,
+    bundles_in,
+    remove_oldest,
+)
 from ha_report.files.bundle_format import MANIFEST, SCHEMA
 from tests.support.paths import ROOT
 
@@ -75,12 +81,12 @@ def test_an_incident_begins_with_what_has_not_failed_before(tmp_path):
     state = tmp_path / "state"
     assert begins_incident(state, "r_ip monitor on node01", 1000)
     assert not begins_incident(state, "r_db monitor on node01", 1010)
-    later = 1000 + FOLLOWS_S + 1
+    later = 1000 + INCIDENT_WINDOW_S + 1
     assert not begins_incident(state, "r_ip monitor on node01", later)
     assert not begins_incident(state, "r_db monitor on node01", later)
     assert begins_incident(state, "node02 lost", later)
-    assert not begins_incident(state, "r_ip monitor on node01", later + KNOWN_S - 1)
-    assert begins_incident(state, "r_ip monitor on node01", later + 2 * KNOWN_S)
+    assert not begins_incident(state, "r_ip monitor on node01", later + REPEAT_WINDOW_S - 1)
+    assert begins_incident(state, "r_ip monitor on node01", later + 2 * REPEAT_WINDOW_S)
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "[1, 2]", '["x", {}]'])

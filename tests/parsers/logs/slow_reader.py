@@ -9,15 +9,15 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.files.compression import opened
+from ha_report.files.compression import open_decompressed
 from ha_report.incident.model.core import Source
 from ha_report.knowledge.base import patterns
 from parsers.logs.clock import FileClock
 from parsers.logs.formats import FORMATS
 from parsers.logs.line_headers import UNKNOWN, header_of, parse_stamp
-from parsers.logs.operation_records import ctime_stamp, operation_of, plausible, rc_of, record_of
+from parsers.logs.operation_records import ctime_stamp, has_plausible_numbers, operation_of, rc_of, record_of
+from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
-from parsers.logs.unknown_errors import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.text.plain_text import plain
 
 PATTERNS = patterns()
@@ -59,7 +59,7 @@ def take(slow, clock, expected, number, raw, path):
     searched = f" {text}".replace("#011", "\t")
     for row in ROWS:
         fields = row.match(searched)
-        if fields is not None and plausible(fields) and not is_own_line(header, row.kind):
+        if fields is not None and has_plausible_numbers(fields) and not is_logged_by_fence_agent(header, row.kind):
             break
     else:
         kind = kind_of(header, text)
@@ -80,7 +80,7 @@ def add(slow, clock, expected, found):
         node, fields = host, fields | {"resource": f"{node}-{fields['resource']}"[len(host) + 1 :]}
     slow.events.append(
         (
-            *(moment or (None, True, True)), number, host, program, level, pid, kind, node, fields.get("resource") or (header.instance if kind in OF_AGENTS else None),
+            *(moment or (None, True, True)), number, host, program, level, pid, kind, node, fields.get("resource") or (header.instance if kind in AGENT_EVENT_KINDS else None),
             *operation, int(fields["call"]) if "call" in fields else None, rc_of(fields),
             fields.get("status"), fields.get("reason"), fields.get("value"), text,
         )
@@ -103,7 +103,7 @@ def add(slow, clock, expected, found):
 
 def main():
     """Read a log, and print the number of its events."""
-    with opened(Path(sys.argv[1])) as file:
+    with open_decompressed(Path(sys.argv[1])) as file:
         slow = read_slowly(line.rstrip(b"\n") for line in file)
     sys.stdout.write(f"{len(slow.events)} events\n")
 

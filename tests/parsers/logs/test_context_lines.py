@@ -39,7 +39,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
     kept, size, line, cached_lines = KeptLines(), 0, 0, {}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("parsers.logs.context_lines._TAIL", tail)
-        patch.setattr("ha_report.files.kept_lines._PIECE", 5)
+        patch.setattr("ha_report.files.kept_lines._CHUNK_BYTES", 5)
         recorder = ContextRecorder(kept, 1 << 20)
         for block in recorder.watch(blocks):
             while line < len(lines) and begins[line] < size + len(block):

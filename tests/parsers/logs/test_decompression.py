@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 
-from ha_report.files.compression import AT_ONCE, DAMAGE, opened
+from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.zstandard import zstd
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.scan import BLOCK
@@ -33,11 +33,11 @@ def packed(request):
 def read(path, ahead):
     """Return the blocks that were read, and what was raised behind them."""
     found, room = [], memoryview(bytearray(BLOCK))
-    with opened(path) as file, ahead(file.fill) as readinto:
+    with open_decompressed(path) as file, ahead(file.fill) as readinto:
         try:
             while size := readinto(room):
                 found.append(bytes(room[:size]))
-        except DAMAGE as problem:
+        except DECOMPRESSION_ERRORS as problem:
             return found, problem
     return found, None
 
@@ -55,14 +55,14 @@ def test_all_before_the_damage_comes_and_then_the_damage(tmp_path, packed, ahead
     cut_off = packed[NOISE][: len(packed[NOISE]) * 2 // 3]
     (tmp_path / "log").write_bytes(cut_off)
     found, problem = read(tmp_path / "log", ahead)
-    assert isinstance(problem, DAMAGE)
+    assert isinstance(problem, DECOMPRESSION_ERRORS)
     assert NOISE.startswith(b"".join(found))
-    assert len(b"".join(found)) > len(cut_off) - max(AT_ONCE, 900_000)  # bzip2 unpacks blocks of 900 kB
+    assert len(b"".join(found)) > len(cut_off) - max(DECODE_CHUNK, 900_000)  # bzip2 unpacks blocks of 900 kB
 
 
 def test_who_wants_no_more_need_not_read_to_the_end(tmp_path):
     (tmp_path / "log").write_bytes(gzip.compress(3 * TEXT, 1))
-    with opened(tmp_path / "log") as file:
+    with open_decompressed(tmp_path / "log") as file:
         with blocks_ahead(file.fill) as readinto:
             assert readinto(memoryview(bytearray(BLOCK))) == BLOCK
         assert file.tell() < 2 * len(TEXT)

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.model.core import InputFile
 from parsers.logs import event_limit
-from parsers.logs.event_limit import keep_most, notes_of
+from parsers.logs.event_limit import notes_of, trim_events
 from parsers.logs.log_file import read_log
 from parsers.logs.parsed_log import ParsedLog
 from parsers.read import ReadOptions, read
@@ -40,7 +40,7 @@ def reading_of(path):
 
 def test_failures_and_rare_kinds_stay_and_of_the_others_the_latest(log):
     reading, whole = reading_of(log), reading_of(log)
-    keep_most([reading], 100)
+    trim_events([reading], 100)
     assert [record for _, record, _ in reading.records] == [record for _, record, _ in whole.records]
     assert len(reading.records) == 30
     assert [event.kind for event in reading.event_fields].count("controller-state") == 5
@@ -51,25 +51,25 @@ def test_failures_and_rare_kinds_stay_and_of_the_others_the_latest(log):
 
 def test_records_still_stand_at_their_events(log):
     reading = reading_of(log)
-    keep_most([reading], 50)
+    trim_events([reading], 50)
     assert all(reading.lines[index] == record.source.line for index, record, _ in reading.records)
 
 
 def test_more_failures_than_there_is_room_for_are_cut_too(log):
     reading = reading_of(log)
-    keep_most([reading], 10)
+    trim_events([reading], 10)
     assert len(reading.times) == len(reading.records) == 10
 
 
 def test_what_has_room_stays_as_it_is(log):
     reading = reading_of(log)
-    keep_most([reading], 905)
+    trim_events([reading], 905)
     assert (reading.events, reading.left_out) == (reading_of(log).events, {})
 
 
 @pytest.mark.parametrize("jobs", [1, 3])
 def test_a_report_says_what_is_left_out(log, tmp_path, monkeypatch, jobs):
-    monkeypatch.setattr(event_limit, "MOST_EVENTS", 200)
+    monkeypatch.setattr(event_limit, "MAX_EVENTS", 200)
     (tmp_path / "other").write_text(log.read_text().replace("node02", "node03"))
     readings = read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=jobs))
     assert len(readings.events) == 200
@@ -81,7 +81,7 @@ def test_room_that_a_rare_kind_at_the_end_does_not_need_goes_to_the_others(tmp_p
     path = tmp_path / "log"
     path.write_text("".join(LINE.format(0, 0, text) for text in [*map(MONITOR.format, range(20)), RARE]))
     reading = reading_of(path)
-    keep_most([reading], 10)
+    trim_events([reading], 10)
     assert reading.lines == list(range(12, 22))
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.model.core import InputFile
 from parsers.logs.clock import LineTime
-from parsers.logs.event_limit import keep_most
+from parsers.logs.event_limit import trim_events
 from parsers.logs.log_file import read_blocks, read_log
 from parsers.logs.parallel import Log, join, read_logs
 from parsers.logs.parsed_log import ParsedLog
@@ -36,8 +36,8 @@ def test_a_joined_log_has_the_times_of_both_parts():
 
 def test_events_that_were_left_out_of_any_part_are_counted():
     whole, part = part_of(errors(1, 2)), part_of(errors(3, 4, 5))
-    keep_most([whole], 1)
-    keep_most([part], 1)
+    trim_events([whole], 1)
+    trim_events([part], 1)
     join(whole, part)
     assert whole.left_out == {"unexplained": 3}
 

@@ -9,7 +9,7 @@ import pytest
 
 from ha_report.incident.incident import ALL_TIMES, Window
 from parsers.logs import window
-from parsers.logs.line_counts import SMALL
+from parsers.logs.line_counts import SMALL_LOG_BYTES
 from parsers.read import ReadOptions, read
 from tests.parsers.logs.generated_logs import make
 
@@ -65,7 +65,7 @@ def test_of_a_big_log_the_count_of_any_time_is_nearly_right(tmp_path):
     path = tmp_path / "log"
     make("syslog-iso", 8_500_000, path, a_second=2, cluster_lines=2000)
     counter, entry = counter_of(path)
-    assert entry.bytes > 8 << 20 > SMALL
+    assert entry.bytes > 8 << 20 > SMALL_LOG_BYTES
     span = entry.last_time_us - entry.first_time_us
     borders = [entry.first_time_us + span * step // 6480 for step in range(6481)]
     truth = truly_before(path, borders)
@@ -112,5 +112,5 @@ def test_a_compressed_log_has_no_places(tmp_path):
 
 def test_no_instants_give_no_counts_also_of_a_big_log(tmp_path):
     line = LINE.format(0, 0, "x" * 1000)
-    counter, _ = counter_of(written(tmp_path / "log", line * (SMALL // len(line) + 1)))
+    counter, _ = counter_of(written(tmp_path / "log", line * (SMALL_LOG_BYTES // len(line) + 1)))
     assert counter([]) == []

@@ -23,7 +23,7 @@ def by_standard_library(anchors):
 
 WAYS = {
     "best": anchor_search.finder,
-    "one pass": anchor_search._for_much,  # noqa: SLF001 - with Hyperscan where it is installed
+    "one pass": anchor_search._large_input_finder,  # noqa: SLF001 - with Hyperscan where it is installed
     "standard library": by_standard_library,
 }
 FINDERS = pytest.mark.parametrize("find", WAYS.values(), ids=WAYS)

@@ -123,4 +123,4 @@ def test_few_answers_make_no_usual_time_and_a_millisecond_is_not_late():
 
 def test_a_file_that_names_any_number_costs_no_memory():
     text = "".join(reply(number) for number in (1, 60000) * 20)
-    assert len(the_ping(text).lost_sequence) < network_ping.MOST_LOST + 65536
+    assert len(the_ping(text).lost_sequence) < network_ping.MAX_LOST + 65536

@@ -26,7 +26,7 @@ def snapshot_of(path):
     data = path.read_bytes()
     if path.suffix == ".txt":
         text = data.decode(errors="replace")
-        looks = recognise.looks_like(text)
+        looks = recognise.looks_like_status(text)
         return crm_mon_text.read(text.split("\n"), path.name, timezone.utc) if looks else None
     root = xml_tree.parse(data).root
     if root is None:

@@ -7,9 +7,9 @@ import pytest
 from ha_report.incident.model.core import ResourceState
 from parsers.status.failed_actions import read_failure
 from parsers.status.operation_results import is_failure, status_text
-from parsers.status.pasted_lines import has_control_characters, restored
+from parsers.status.pasted_lines import has_control_characters, restore_lines
 from parsers.status.printed_times import read_time
-from parsers.status.recognise import has_hints, looks_like
+from parsers.status.recognise import has_hints, looks_like_status
 from parsers.status.resources import without_duplicates
 from parsers.status.text import read, read_all
 
@@ -37,7 +37,7 @@ def undecoded(*lines):
     ],
 )
 def test_typical_words_make_a_status_only_in_typical_lines(text, is_status):
-    assert looks_like(text) is is_status
+    assert looks_like_status(text) is is_status
 
 
 @pytest.mark.parametrize(
@@ -62,16 +62,16 @@ def node_line(width):
     ("width", "joint"), [(79, " "), (80, ""), (99, " "), (119, " "), (131, " "), (132, ""), (90, "")]
 )
 def test_a_line_that_is_one_column_short_of_a_usual_width_was_broken_at_a_space(width, joint):
-    assert [line.bare for line in restored([node_line(width), "m ]"])] == [f"{node_line(width)}{joint}m ]"]
+    assert [line.bare for line in restore_lines([node_line(width), "m ]"])] == [f"{node_line(width)}{joint}m ]"]
 
 
 @pytest.mark.parametrize(("rest", "count"), [(" node02", 1), ("  node02", 2)])
 def test_the_rest_of_a_broken_line_is_indented_by_one_space_at_most(rest, count):
-    assert len(restored(["  * r_ip (ocf:heartbeat:IPaddr2): Started".rjust(80), rest])) == count
+    assert len(restore_lines(["  * r_ip (ocf:heartbeat:IPaddr2): Started".rjust(80), rest])) == count
 
 
 def test_a_long_line_that_is_not_broken_does_not_set_the_width():
-    lines = restored([node_line(80), "m ]", node_line(110) + " ]", "OFFLINE: [ node03 ]"])
+    lines = restore_lines([node_line(80), "m ]", node_line(110) + " ]", "OFFLINE: [ node03 ]"])
     assert [line.bare for line in lines] == [node_line(80) + "m ]", node_line(110) + " ]", "OFFLINE: [ node03 ]"]
 
 

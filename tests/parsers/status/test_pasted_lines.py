@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from parsers.status.recognise import looks_like
+from parsers.status.recognise import looks_like_status
 from parsers.status.text import read
 from tests.support.paths import ROOT
 
@@ -104,7 +104,7 @@ def test_an_entry_survives_what_people_do_to_it(lines):
     )
     assert record.time_us == datetime(2018, 8, 29, 18, 17, 48, tzinfo=timezone.utc).timestamp() * 1_000_000
     assert found.undecoded == []
-    assert looks_like("\n".join(lines))
+    assert looks_like_status("\n".join(lines))
 
 
 def test_an_entry_that_ctime_broke_into_three_lines_is_one():
@@ -142,7 +142,7 @@ def test_lines_inside_a_section_that_no_rule_knows_are_counted():
     ],
 )
 def test_other_text_does_not_look_like_it(text):
-    assert not looks_like(text)
+    assert not looks_like_status(text)
 
 
 WORDS = st.sampled_from([line for text in (*OUTPUTS, WRAPPED_AT_80) for line in text.split("\n")] + THREE)
@@ -153,7 +153,7 @@ def test_no_text_makes_it_raise(lines):
     found = read(lines, "any", timezone.utc)
     assert all(1 <= source.line <= len(lines) for source in found.undecoded)
     assert all(1 <= record.source.line <= len(lines) for record in found.operations)
-    looks_like("\n".join(lines))
+    looks_like_status("\n".join(lines))
 
 
 @given(st.text(max_size=400))

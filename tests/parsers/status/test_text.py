@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ha_report.incident.model.core import FailCount, NodeState
-from parsers.status.recognise import has_hints, has_status_lines, looks_like
+from parsers.status.recognise import has_hints, has_status_lines, looks_like_status
 from parsers.status.text import read
 from tests.support.paths import ROOT, SHARED
 
@@ -46,7 +46,7 @@ def failures(text):
 @pytest.mark.parametrize("text", [ERA_1_0, ERA_2_0, BY_NODE])
 def test_every_line_of_an_output_is_understood_and_the_output_recognised(text):
     assert snapshot(text).undecoded == []
-    assert looks_like(text)
+    assert looks_like_status(text)
 
 
 def test_the_header_tells_stack_dc_quorum_version_and_time():

@@ -53,7 +53,7 @@ def test_sudo_s_lines_in_logs_are_commands_once_and_no_events(read):
 
 
 def test_a_service_that_runs_sudo_all_the_time_does_not_push_out_what_people_typed(read, monkeypatch):
-    monkeypatch.setattr(sudo_lines, "MOST", 10)
+    monkeypatch.setattr(sudo_lines, "MAX_COMMANDS", 10)
     flood = "".join(sudo("/usr/bin/probe", user="nagios", fields="", pid=pid) for pid in range(50))
     commands = read({"node01/syslog": sudo("/usr/sbin/reboot") + flood})[1].sudo_commands
     assert (len(commands), commands[0].command) == (10, "/usr/sbin/reboot")

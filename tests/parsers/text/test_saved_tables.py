@@ -4,7 +4,7 @@ import pytest
 
 from parsers.text.forms.export import ExportFacts, log_lines
 from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
-from parsers.text.written_times import readings_of
+from parsers.text.written_times import interpretations_of
 from tests.parsers.text.saved_texts import restored_in
 
 TIME = "2026-11-23T02:01:35"
@@ -30,7 +30,7 @@ TIME_HOST_MESSAGE = Columns(message=2, time=0, host=1, program=None, pid=None)
     ],
 )
 def test_a_time_is_written_as_in_a_log_in_each_way_that_it_can_be_read(written, time):
-    assert " ".join(reading.text for reading in readings_of(written)) == time
+    assert " ".join(reading.text for reading in interpretations_of(written)) == time
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_pa
 from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT, closed_only_here
 from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import obstacles_of_unit
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, is_user_service, parents_of, resource_of
@@ -25,8 +25,8 @@ from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import scheduled
 
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
-_READ = when_used(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
-_RUN = when_used(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
+_READ = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
+_RUN = lazy_compile(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
 # Agents that add no interface, account or file to a node, other than what they mount.
 _BRING_NOTHING = frozenset(
     "IPaddr2 IPaddr IPv6addr IPsrcaddr Route SendArp Filesystem LVM LVM-activate drbd Raid1 iscsi lvmlockd controld sfex ping"

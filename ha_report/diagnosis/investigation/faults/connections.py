@@ -7,7 +7,7 @@ from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
 from ha_report.diagnosis.investigation.faults.service_config import number_of, where_set
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
@@ -24,7 +24,7 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
-_TAKEN = when_used(r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)")
+_TAKEN = lazy_compile(r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)")
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.paths import lack_of_space
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_in
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
@@ -20,9 +20,9 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase
 
 _NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
-_FILE = when_used(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
-_USAGE = when_used(r"(\d{1,15})\t(/.*)")
-_FAILED_TASK = when_used(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
+_FILE = lazy_compile(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
+_USAGE = lazy_compile(r"(\d{1,15})\t(/.*)")
+_FAILED_TASK = lazy_compile(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
 
 
 def space_faults(inquiry: Inquiry) -> Iterator[Fault]:

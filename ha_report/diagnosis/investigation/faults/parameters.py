@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import delete_parameter, set_parameter, set_time
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.preceding_events import onset_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import ADDED, Change
 from ha_report.incident.cluster_config.lookups import resource_of
@@ -28,7 +28,7 @@ from ha_report.translation import Phrase
 
 _DEFAULT_TIMEOUT = "op_defaults timeout"
 _OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
-_SECRET = when_used(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
+_SECRET = lazy_compile(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
 
 
 def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:

@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.faults.permissions import (
     wrong_rights,
 )
 from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
@@ -50,7 +50,7 @@ OF_ONE_NODE = (
     ".keytab",
     "/debian.cnf",
 )  # such files often differ on purpose
-_OF_RUNNING = when_used(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
+_OF_RUNNING = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
 _OWNER_RUNS = 0o100
 
 

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.service_config import service_lines
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import OcfRc
@@ -30,11 +30,13 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.translation import Phrase
 
 # Not test_user and its like, with which an agent logs in to a database.
-OF_ACCOUNT = when_used(
+OF_ACCOUNT = lazy_compile(
     r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
 )
-_RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
-_SHARED = when_used(
+_RUNS_AS = lazy_compile(
+    r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?"
+)
+_SHARED = lazy_compile(
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}

@@ -7,7 +7,7 @@ from ha_report.diagnosis.advice import constraints_of, networking, repairs, syst
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.service_config import service_lines, where_set
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_tied
 from ha_report.incident.cluster_config.lookups import configurations, resource_of
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -20,9 +20,9 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.translation import Phrase
 
-_LISTENS = when_used(r"(?i)listen|bind|port\b")
-_OF_CLIENT = when_used(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
-_UNREACHABLE = when_used(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
+_LISTENS = lazy_compile(r"(?i)listen|bind|port\b")
+_OF_CLIENT = lazy_compile(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
+_UNREACHABLE = lazy_compile(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
 _DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
 
 

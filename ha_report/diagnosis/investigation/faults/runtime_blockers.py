@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.gathered_sections import gathered_sections
@@ -15,8 +15,8 @@ from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_LOCK = when_used(r"(\d+) +(\S+) +(/.*)")
-_PORTS = when_used(r"\bdports? ")
+_LOCK = lazy_compile(r"(\d+) +(\S+) +(/.*)")
+_PORTS = lazy_compile(r"\bdports? ")
 
 
 def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.system_log import system_lines
@@ -20,9 +20,9 @@ from ha_report.incident.nodes.node_paths import is_below, path_ancestors
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_DENIED = when_used(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
-_FIELD = when_used(r'\b(\w+)=(?:"([^"]*)"|(\S+))')
-_HEX = when_used(r"(?:[0-9A-F]{2}){2,}")  # how the kernel writes a name with a blank
+_DENIED = lazy_compile(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
+_FIELD = lazy_compile(r'\b(\w+)=(?:"([^"]*)"|(\S+))')
+_HEX = lazy_compile(r"(?:[0-9A-F]{2}){2,}")  # how the kernel writes a name with a blank
 _PORT_TYPES = {
     "httpd_t": "http_port_t",
     "haproxy_t": "http_port_t",

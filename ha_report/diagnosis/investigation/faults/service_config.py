@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.investigation.error_classes import OF_NETWORK, subjects_of
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.cluster_config.service_names import matches_program_name
@@ -30,16 +30,16 @@ _OF_PROGRAMS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SCRIPTS = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
 _MOST_LINES = 3  # that are quoted
-_WORD = when_used(r"[\w/][\w./-]*\w")
-_DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
-_QUOTED = when_used(r"[\"'`]([\w./-]{3,80})[\"'`]")
-_LEFT_OVER = when_used(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
-_LINE_NUMBER = when_used(r"(?i)\bline:? (\d{1,6})\b")
-_UNKNOWN = when_used(
+_WORD = lazy_compile(r"[\w/][\w./-]*\w")
+_DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
+_QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
+_LEFT_OVER = lazy_compile(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
+_LINE_NUMBER = lazy_compile(r"(?i)\bline:? (\d{1,6})\b")
+_UNKNOWN = lazy_compile(
     r"(?i)\b(?:unknown|unrecogni[sz]ed) (?:config\w* )?(?:field|option|directive|keyword|parameter|setting)\W{1,3}([\w.-]*\w)[\"'`]"
 )
-_PART = when_used(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
-_OLD_VALUE = when_used(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
+_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
+_OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
 
 
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between
@@ -25,13 +25,13 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_OF_FILE_SYSTEM = when_used(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
-_OF_DEVICE = when_used(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
-_LSBLK = when_used(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
-_PVS = when_used(r" +/dev/(?:mapper/)?(\S+) +(\S+) +lvm2 ")
-_DRBD = when_used(r'\b(device|disk)\s+"?(?:/dev/(?:mapper/)?|minor\s+)([\w/.+-]+)"?[^;]*;')
-_RESOURCE = when_used(r'\s*resource\s+"?([\w.-]+)')
-_THREAD = when_used(r"jbd2/(.+)-\d+|xfs[a-z-]+/(.+)")
+_OF_FILE_SYSTEM = lazy_compile(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
+_OF_DEVICE = lazy_compile(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
+_LSBLK = lazy_compile(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
+_PVS = lazy_compile(r" +/dev/(?:mapper/)?(\S+) +(\S+) +lvm2 ")
+_DRBD = lazy_compile(r'\b(device|disk)\s+"?(?:/dev/(?:mapper/)?|minor\s+)([\w/.+-]+)"?[^;]*;')
+_RESOURCE = lazy_compile(r'\s*resource\s+"?([\w.-]+)')
+_THREAD = lazy_compile(r"jbd2/(.+)-\d+|xfs[a-z-]+/(.+)")
 _MOST_LINES = 2000
 _DEVICE_MAPPER = ("lvm", "mpath", "crypt", "dm")
 

@@ -9,7 +9,7 @@ import posixpath
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.service_config import service_lines
 from ha_report.diagnosis.investigation.program_messages import statements_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts, resource_of
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
@@ -28,8 +28,8 @@ from ha_report.translation import Phrase
 
 _UNKNOWN = TestResult(None)
 _NEARLY_FULL = 90  # percent; ext4 keeps the last 5 for root
-_MEMORY = when_used(r"Mem(Total|Available): +(\d{1,15}) kB")
-_NEEDS_HUGE_PAGES = when_used(r"(?i)\S*(?:huge|large)[_-]?pages\W+(?:on|only)\W*")
+_MEMORY = lazy_compile(r"Mem(Total|Available): +(\d{1,15}) kB")
+_NEEDS_HUGE_PAGES = lazy_compile(r"(?i)\S*(?:huge|large)[_-]?pages\W+(?:on|only)\W*")
 _MOST_LINES = 20_000  # of sysstats.txt
 
 

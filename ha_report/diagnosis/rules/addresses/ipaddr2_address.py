@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import addresses, segment_of
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
@@ -32,7 +32,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_NOT_ANNOUNCED = when_used(
+_NOT_ANNOUNCED = lazy_compile(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"
 )
 

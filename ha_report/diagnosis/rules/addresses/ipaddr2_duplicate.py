@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import (
     addresses,
     duplicate_addresses,
@@ -33,7 +33,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_COLLISION = when_used(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
+_COLLISION = lazy_compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
 # The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
 _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"
 

@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at

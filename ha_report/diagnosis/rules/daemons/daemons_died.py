@@ -14,7 +14,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
 from ha_report.incident.facts.all_facts import during
@@ -43,7 +43,7 @@ _BROKEN_CONNECTION = when_used(
 _NUMBER = when_used(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
 _MOST_QUOTED = 8
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
-_COMMAND = when_used(
+_COMMAND = lazy_compile(
     rf"(?:\s|/)(?P<daemon>{'|'.join(map(re.escape, sorted(_DAEMONS, key=len, reverse=True)))})(?=[\s:]|$)"
 )
 

@@ -21,7 +21,7 @@ from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.translation import Phrase
 
-_TIMED_OUT = when_used(r"(?i)timed? ?out|timer expired")
+_TIMED_OUT = lazy_compile(r"(?i)timed? ?out|timer expired")
 # Messages of the fencer that say no more than that the fencing failed.
 _GENERIC_RESULTS = (
     "done",

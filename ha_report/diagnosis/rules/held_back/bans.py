@@ -27,7 +27,7 @@ from ha_report.diagnosis.reason_chain.obstacles import (
 )
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.why.remedies import is_after_failure
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
     BY_DRBD,
     LEFT_BY_MOVES,
@@ -58,7 +58,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _LONGEST_REASONS = 100  # characters in a headline
-_PROMOTED_ONLY = when_used(r"\b(?:Master|Promoted)\b")
+_PROMOTED_ONLY = lazy_compile(r"\b(?:Master|Promoted)\b")
 
 
 def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import FALSE, configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.incident import Incident
@@ -24,8 +24,8 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
-_STOPPING = when_used(
+_DISABLED = lazy_compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
+_STOPPING = lazy_compile(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
     r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
 )

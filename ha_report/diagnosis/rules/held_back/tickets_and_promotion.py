@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, 
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
     BY_DRBD,
     MINUS_INFINITY,
@@ -36,7 +36,7 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed
 from ha_report.translation import Phrase
 
-_TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
+_TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
 def ticket_and_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:

@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import collected_nodes, configurations
 from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.history.later_recovery import (

@@ -41,7 +41,7 @@ _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _LEVELS = ("error: ", "crit: ", "emerg: ", "alert: ")
-_FUNCTION = when_used(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
+_FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
 class _ErrorGroup(NamedTuple):

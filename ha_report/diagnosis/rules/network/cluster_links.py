@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
@@ -46,7 +46,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _CANNOT_FORM = "corosync-cannot-form"
-_FAILED = when_used(r"Monitoring of \S+ failed")
+_FAILED = lazy_compile(r"Monitoring of \S+ failed")
 
 
 def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding]:

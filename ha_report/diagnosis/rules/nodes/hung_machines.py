@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, logged_during, quotes
 from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.model import FactKind

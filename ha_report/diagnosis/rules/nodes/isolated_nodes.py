@@ -6,7 +6,7 @@ from datetime import datetime
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.incident.facts.model import Fact
@@ -22,7 +22,7 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_MEMBERS = when_used(r"\bmembers=(\d+)|Members\[(\d+)\]")
+_MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 
 
 def isolated_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:

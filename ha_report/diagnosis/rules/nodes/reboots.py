@@ -16,7 +16,7 @@ from ha_report.diagnosis.rules.nodes.machine_endings import (
     why_outside,
     with_requester_named,
 )
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import during
 from ha_report.incident.facts.episodes import fact_of_boot

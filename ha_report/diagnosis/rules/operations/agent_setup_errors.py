@@ -26,7 +26,7 @@ from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import what_may_be_missing
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import is_address, is_link_down
 from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, resource_of
 from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
@@ -43,30 +43,30 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
 from ha_report.translation import Phrase
 
-_ABSENT = when_used(
+_ABSENT = lazy_compile(
     r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"
     r"[\w./-]+: No such file or directory|\S+ not found or is not an executable)"
 )
 # The agent's file exists but cannot be run: services_linux.c of Pacemaker 2.1 and later, and of 1.1.
-_NOT_EXECUTABLE = when_used(r"unable to execute file|Cannot execute '[^']+': Permission denied")
-_MENTIONS_ABSENCE = when_used(
+_NOT_EXECUTABLE = lazy_compile(r"unable to execute file|Cannot execute '[^']+': Permission denied")
+_MENTIONS_ABSENCE = lazy_compile(
     r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
 )
 _PARAMETER_WORDS = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _MAX_AMBIGUOUS_LENGTH = 4  # names and values up to this length can appear in a message by chance
 # Messages of agents that name the wrong parameter.
 _PARAMETERS = (
-    (when_used(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
-    (when_used(r"inet6? prefix is expected rather than \"(?P<value>[^\"/]*)"), "ip"),
-    (when_used(r"\(the (?P<name>\w+) parameter\) is mandatory"), None),
-    (when_used(r"[Ii]nvalid netmask specification \[(?P<value>[^\]]*)\]|Bogus netmask"), "cidr_netmask"),
-    (when_used(r"Invalid broadcast address \[(?P<value>[^\]]*)\]"), "broadcast"),
-    (when_used(r"'(?P<name>\w+)' parameter is mandatory"), None),
-    (when_used(r"unrecognized arp_sender value: (?P<value>\S+)"), "arp_sender"),
-    (when_used(r"[Ii]nvalid OCF_RESKEY_(?P<name>\w+)(?: \[(?P<value>[^\]]*)\])?"), None),
-    (when_used(r"Interface label \[(?P<value>[^\]]*)\] exceeds"), "iflabel"),
-    (when_used(r"Configuration file (?P<value>\S+) (?:not found|doesn't exist|does not exist)"), "configfile"),
-    (when_used(r"(?P<name>[a-z_]+) can't be empty"), None),
+    (lazy_compile(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
+    (lazy_compile(r"inet6? prefix is expected rather than \"(?P<value>[^\"/]*)"), "ip"),
+    (lazy_compile(r"\(the (?P<name>\w+) parameter\) is mandatory"), None),
+    (lazy_compile(r"[Ii]nvalid netmask specification \[(?P<value>[^\]]*)\]|Bogus netmask"), "cidr_netmask"),
+    (lazy_compile(r"Invalid broadcast address \[(?P<value>[^\]]*)\]"), "broadcast"),
+    (lazy_compile(r"'(?P<name>\w+)' parameter is mandatory"), None),
+    (lazy_compile(r"unrecognized arp_sender value: (?P<value>\S+)"), "arp_sender"),
+    (lazy_compile(r"[Ii]nvalid OCF_RESKEY_(?P<name>\w+)(?: \[(?P<value>[^\]]*)\])?"), None),
+    (lazy_compile(r"Interface label \[(?P<value>[^\]]*)\] exceeds"), "iflabel"),
+    (lazy_compile(r"Configuration file (?P<value>\S+) (?:not found|doesn't exist|does not exist)"), "configfile"),
+    (lazy_compile(r"(?P<name>[a-z_]+) can't be empty"), None),
 )
 
 

@@ -6,7 +6,7 @@ from itertools import takewhile
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
@@ -21,8 +21,8 @@ from ha_report.translation import Phrase
 
 _MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.
-_MISSING = when_used(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
-_LOGGED = when_used(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
+_MISSING = lazy_compile(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
+_LOGGED = lazy_compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
 _NO_SCRIPT = "Cannot locate resource script"
 _PACKAGES = {
     "fuser": "psmisc",

@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evid
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of

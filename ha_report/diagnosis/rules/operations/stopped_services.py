@@ -17,7 +17,7 @@ from ha_report.diagnosis.investigation.address_attempts import attempt_of, start
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.service_endings import request_to_end
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, Change
 from ha_report.incident.cluster_config.ip_addresses import (
@@ -43,12 +43,12 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_KILLED = when_used(
+_KILLED = lazy_compile(
     r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"
     r"|core dumped|Failed with result"
 )
-_OUT_OF_MEMORY = when_used(r"Out of memory|oom-kill")
-_NETWORK = when_used(
+_OUT_OF_MEMORY = lazy_compile(r"Out of memory|oom-kill")
+_NETWORK = lazy_compile(
     r"NetworkManager.*(?:deactivat|disconnect|removed|reapply|unmanaged)|dhclient|avahi-daemon.*Withdrawing address"
     r"|kernel: .*(?:link is (?:not ready|down)|Link is Down)|(?:network|networking)\.service|ifdown|ntpd.*Deleting interface"
     r"|systemd-networkd.*(?:Lost carrier|Removing)"

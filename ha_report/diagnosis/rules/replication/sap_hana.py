@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.core import Evidence
@@ -21,7 +21,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
+_ATTRIBUTE = lazy_compile(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
 _AGENTS = ("SAPHana", "SAPHanaController")
 _NO_REPLICATION = "N"
 _NEEDS_SYNC = Phrase(

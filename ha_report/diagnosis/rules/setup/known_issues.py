@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.incident import Incident
