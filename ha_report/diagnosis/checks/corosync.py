@@ -50,10 +50,10 @@ from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
 _SHARED = ("totem.", "quorum.", "nodelist.")
-_NODE_SETTING = when_used(r"nodelist\.node\.(\d+)\.(.+)")
+_NODE_SETTING = lazy_compile(r"nodelist\.node\.(\d+)\.(.+)")
 # Keys that can only come from corosync.conf; corosync adds others at run time.
-_FROM_FILE = when_used(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
-_DOWN = when_used(r"^disconnected|FAULTY|^dead")
+_FROM_FILE = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
+_DOWN = lazy_compile(r"^disconnected|FAULTY|^dead")
 _MOST_SETTINGS = 3  # differing settings that are reported
 
 

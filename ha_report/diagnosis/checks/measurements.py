@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.incident import Incident, per_incident
@@ -27,8 +27,8 @@ if TYPE_CHECKING:
     import pandas as pd
 
 NEAR_LIMIT_SHARE = 0.75  # corosync also warns at this share of the token timeout
-_DURATION = when_used(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
-_PART = when_used(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
+_DURATION = lazy_compile(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
+_PART = lazy_compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
 _THRESHOLD = lazy_compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
 _NO_PAUSE = lazy_compile("consensus|Dispatch function")

@@ -46,8 +46,8 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
 
 _NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
-_DISK = when_used(r"[^\s,;]+")
-_UNSTABLE = when_used(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
+_DISK = lazy_compile(r"[^\s,;]+")
+_UNSTABLE = lazy_compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
 _DEFAULT_WATCHDOG_S = 5
 _DEFAULT_FENCING_MS = 60_000
 _DEFAULT_SYNC_MS = 30_000  # corosync-qdevice(8)

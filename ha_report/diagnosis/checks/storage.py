@@ -32,7 +32,7 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident

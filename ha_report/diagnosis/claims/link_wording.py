@@ -31,7 +31,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.translation import Phrase
 
 _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
-_ERROR_WORDS = when_used(
+_ERROR_WORDS = lazy_compile(
     r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b"
 )
 _MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained errors

@@ -20,7 +20,7 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 _PASSIVE = ("standby", "maintenance")
-_DATA_AGENTS = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
+_DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
     re.IGNORECASE,
 )

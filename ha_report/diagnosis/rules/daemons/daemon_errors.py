@@ -36,7 +36,7 @@ from ha_report.translation import Phrase
 _MAX_QUOTED = 4  # lines of each problem
 _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run
 _SBD_LATENCY_SYMPTOM = "sbd-disk-late"
-_TIMEOUT = when_used(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
+_TIMEOUT = lazy_compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 

@@ -37,10 +37,10 @@ from ha_report.translation import Phrase
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor connection", "Cannot execute now")
 # `crm_ipc_read()`, `mainloop_gio_callback()`, `cluster_connect_cfg()`, `pcmk_cpg_dispatch()`.
-_BROKEN_CONNECTION = when_used(
+_BROKEN_CONNECTION = lazy_compile(
     r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected"
 )
-_NUMBER = when_used(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
+_NUMBER = lazy_compile(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
 _MOST_QUOTED = 8
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
 _COMMAND = lazy_compile(

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
 from ha_report.incident.facts.episodes import failure_of_fencing

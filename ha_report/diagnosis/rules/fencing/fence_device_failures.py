@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_explanation import FindingFrame, investig
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import row_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, steps_in_pacemaker
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
 from ha_report.incident.facts.all_facts import during, of_node
@@ -44,8 +44,10 @@ from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
 _COMMAND_SEARCH_LINES = 12  # lines above an agent's output to search for its command
-_AGENT = when_used(r"\bfence_[a-z]\w+")
-_MESSAGE_PREFIX = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
+_AGENT = lazy_compile(r"\bfence_[a-z]\w+")
+_MESSAGE_PREFIX = lazy_compile(
+    r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+"
+)
 # Symptoms of a device that does not answer.
 _UNREACHABLE = ("fence-login", "fence-timed-out", "fence-board-no-state", "fence-ipmi-login")
 _MAX_MESSAGE_LENGTH = 240  # characters of an agent's words in a title

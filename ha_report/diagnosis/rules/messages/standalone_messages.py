@@ -49,7 +49,7 @@ _PLACEHOLDER_FIELDS = (
     "reason",
     "status",
 )  # event fields used as placeholders
-_LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
+_LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
 @rule("lone-report", after_others=True)

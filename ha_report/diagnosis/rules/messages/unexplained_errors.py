@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.symptom_search import row_without_context
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.incident.history.later_recovery import cluster_recovered_after, end_of_set_up, has_worked, is_of_set_up
 from ha_report.incident.incident import Incident, per_incident
@@ -35,11 +35,11 @@ from ha_report.translation import Phrase
 # Prefixes of the event kinds that other rules handle.
 _HANDLED_KIND_PREFIXES = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")
 _ERROR_LEVELS = ("error", "crit")
-_WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
-_SUBSYSTEM = when_used(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
+_WARNING = lazy_compile(r"(?<!\S)(?i:warn(?:ing)?):\s")
+_SUBSYSTEM = lazy_compile(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
 _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
-_VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
+_VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _LEVELS = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 

@@ -33,9 +33,11 @@ _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _MIN_UNKILLABLE = 2
 _MOST_NAMED = 5
 _TRACE_LINES = 70  # lines of a kernel trace to read
-_FUNCTION = when_used(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
-_INSTRUCTION_POINTER = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
-_PROCESS = when_used(r"\b[Cc]omm: (?P<name>\S+)")
+_FUNCTION = lazy_compile(
+    r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]"
+)
+_INSTRUCTION_POINTER = lazy_compile(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
+_PROCESS = lazy_compile(r"\b[Cc]omm: (?P<name>\S+)")
 
 
 class KernelStackFrame(NamedTuple):

@@ -52,7 +52,7 @@ _NOT_EXECUTABLE = lazy_compile(r"unable to execute file|Cannot execute '[^']+': 
 _MENTIONS_ABSENCE = lazy_compile(
     r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
 )
-_PARAMETER_WORDS = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
+_PARAMETER_WORDS = lazy_compile(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _MAX_AMBIGUOUS_LENGTH = 4  # names and values up to this length can appear in a message by chance
 # Messages of agents that name the wrong parameter.
 _PARAMETERS = (

@@ -33,7 +33,7 @@ from ha_report.translation import Phrase
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
 _MAX_QUOTED = 4  # starts
-_ENDED = when_used(r"[Nn]o such process|not running|no longer|isn't running|is dead|not active|exited|terminated")
+_ENDED = lazy_compile(r"[Nn]o such process|not running|no longer|isn't running|is dead|not active|exited|terminated")
 
 
 class ShortRun(NamedTuple):

@@ -54,9 +54,9 @@ _NETWORK = lazy_compile(
     r"|systemd-networkd.*(?:Lost carrier|Removing)"
 )
 
-_STOP_COMMAND = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
-_PROCESS_WORDS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
-_REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
+_STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
+_PROCESS_WORDS = lazy_compile(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
+_REPLICATION_SERVER = lazy_compile(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
 
 
 @rule("address-removed-outside")

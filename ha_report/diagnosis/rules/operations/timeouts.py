@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_o
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failures
-from ha_report.files.safe_regex import when_used
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.incident import Incident, per_incident
@@ -30,8 +30,8 @@ from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.translation import Phrase
 
-_LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
-_EXEC_TIME = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
+_LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
+_EXEC_TIME = lazy_compile(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
 _SHORTEST_ADVISED_S = 60
 
 

@@ -180,7 +180,7 @@ def _reference(issue: KnownIssue) -> str:
 
 def _event(pattern: str, *kinds: str) -> BugDetector:
     """Return a detector for events of these kinds whose text matches `pattern`."""
-    regex = when_used(pattern)
+    regex = lazy_compile(pattern)
 
     def search(incident: Incident) -> tuple[Evidence, ...]:
         return quotes(
@@ -197,7 +197,7 @@ def _crash(daemon: str) -> BugDetector:
 
 def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _failure: True) -> BugDetector:
     """Return a detector for failed operations with an agent message that matches `pattern`."""
-    regex = when_used(pattern)
+    regex = lazy_compile(pattern)
 
     def search(incident: Incident) -> tuple[Evidence, ...]:
         for failure in filter(applies, failures(incident)):
